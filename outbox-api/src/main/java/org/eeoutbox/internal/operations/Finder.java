@@ -121,8 +121,9 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
                 .findFirst()
                 .or(() -> uuid.flatMap(own -> failed(consumer, criteria -> criteria.id(own))))
                 .orElseThrow(() -> new OutboxOperationException("Event '" + text
-                        + "' is neither parked nor has failed for the consumer '" + consumer
-                        + "'. Search for its ID to see each consumer's state."));
+                        + "' is not parked for the consumer '" + consumer
+                        + "', and does not have that consumer's error. If the channel's consumers share the event, leave out the"
+                        + " consumer. Search for its ID to see each consumer's state."));
     }
 
     /**

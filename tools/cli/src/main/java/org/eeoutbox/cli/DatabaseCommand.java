@@ -2,6 +2,8 @@ package org.eeoutbox.cli;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.Finder;
@@ -89,6 +91,7 @@ abstract class DatabaseCommand extends BaseCommand {
                 nameParked(channel, known, "--include-parked or ");
             }
         });
+        criteria().consumer().ifPresent(this::warnIfUnknown);
         if (criteria().hasIdWithoutTenant() && outbox.hasTenants()) {
             tell("outboxctl: --aggregate-id matches no event of a tenant unless you add --tenant.");
         }
@@ -105,6 +108,17 @@ abstract class DatabaseCommand extends BaseCommand {
         if (!known.contains(channel) && (!parked || parkedFor(channel, known).isEmpty())) {
             tell(Texts.lines("outboxctl: no relay has registered the channel '" + channel + "'. Known channels: "
                     + (known.isEmpty() ? "none" : String.join(", ", known)) + "."));
+        }
+    }
+
+    /** Only a warning: a consumer that has been removed may still have events. */
+    private void warnIfUnknown(String consumer) {
+        Set<String> known = new TreeSet<>();
+        inspection().consumersByChannel().values().forEach(known::addAll);
+        outbox.channels().forEach(name -> ParkingChannel.parse(name).ifPresent(parts -> known.add(parts.consumer())));
+        if (!known.isEmpty() && !known.contains(consumer)) {
+            tell(Texts.lines("outboxctl: no running node has the consumer '" + consumer + "'. Known consumers: "
+                    + String.join(", ", known) + "."));
         }
     }
 

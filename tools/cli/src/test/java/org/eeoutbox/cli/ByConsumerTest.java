@@ -169,7 +169,7 @@ class ByConsumerTest {
             Answer answer = run(command + " --consumer billing --reason r --yes");
 
             assertThat(answer.exitCode()).isEqualTo(2);
-            assertThat(answer.err()).contains("neither parked nor has failed", "'billing'");
+            assertThat(answer.err()).contains("is not parked for the consumer 'billing'");
         }
         assertThat(quarantined()).containsExactly(COPY);
     }
@@ -200,6 +200,40 @@ class ByConsumerTest {
         change("release orders order 42 --consumer mailer --dry-run");
         change("republish " + COPY + " --consumer mailer");
         assertThat(quarantined()).isEmpty();
+    }
+
+    @Test
+    void aDiscardSaysThatAllConsumersLoseAnEventThatIsNotParked() throws SQLException {
+        sql.update("DELETE FROM outbox_waiting");
+        sql.update("UPDATE outbox_quarantine SET channel = 'orders', headers = NULL, failed_consumer = 'billing'");
+        sql.update("UPDATE outbox_blocked SET channel = 'orders'");
+        subscribeWithoutParking();
+
+        assertThat(change("discard " + COPY + " --consumer billing --dry-run"))
+                .contains("deleted for all consumers of the channel: 'billing', 'shipping'.");
+        assertThat(run("discard --consumer billing --dry-run --reason r").err()).contains("deleted for all consumers");
+    }
+
+    @Test
+    void aMisspeltConsumerIsReported() {
+        assertThat(run("find --consumer biling").err()).contains("'biling'", "Known consumers: billing, shipping.");
+        assertThat(run("find --consumer billing").err()).isEmpty();
+    }
+
+    @Test
+    void inspectAndResumeNameThePausedConsumer() throws SQLException {
+        subscribeWithoutParking();
+        change("pause orders --consumer shipping");
+
+        assertThat(run("inspect 42 --limit 1").out())
+                .contains(
+                        "The consumer 'shipping' of the channel 'orders' is paused, so all that channel's events wait.");
+        assertThat(run("resume orders --reason r").out()).contains("wait for the paused consumer 'shipping'");
+    }
+
+    private void subscribeWithoutParking() throws SQLException {
+        sql.update("INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
+                + " VALUES ('orders', 'billing', TRUE, FALSE, NOW()), ('orders', 'shipping', TRUE, FALSE, NOW())");
     }
 
     private static List<Integer> sequences(String text) {

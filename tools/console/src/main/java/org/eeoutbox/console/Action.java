@@ -17,7 +17,7 @@ enum Action implements Route {
     DISCARD(
             "Discard",
             "id consumer",
-            "Deletes the event. If it is parked, only that consumer loses it. Consumers that have processed it keep their effect."
+            "Deletes the event. If it is parked, only that consumer loses it, and otherwise all do. Consumers that have processed it keep their effect."
                     + " The events that it blocks continue."),
     RELEASE("Retry now", AGGREGATE + " consumer", "Retries the event that blocks this aggregate, without waiting."),
     SKIP(
@@ -38,13 +38,13 @@ enum Action implements Route {
     DISCARD_ALL(
             "Discard all",
             FILTERS + " includeParked all",
-            "Deletes the matching quarantined events. Consumers that have processed one keep their effect."),
+            "Deletes the matching quarantined events. One that is not parked is deleted for all consumers of its channel. Those that have processed it keep their effect."),
     REPUBLISH_SELECTED(
             "Republish selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
     DISCARD_SELECTED(
             "Discard selected",
             "ids until",
-            "Deletes the selected quarantined events. Consumers that have processed one keep their effect."),
+            "Deletes the selected quarantined events. One that is not parked is deleted for all consumers of its channel. Those that have processed it keep their effect."),
     REPLAY(
             "Replay",
             FILTERS,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.eeoutbox.console.Client.Reply;
 import org.jsoup.nodes.Document;
@@ -82,6 +83,15 @@ class ListFormsTest extends EmbeddedConsole {
 
         assertThat(OPERATOR.submit(preview, Map.of()).text()).contains("Finished: 0 of 1", "changed since the preview");
         assertThat(quarantined()).hasSize(1);
+    }
+
+    @Test
+    void thePreviewSaysWhetherAllConsumersLoseAnEvent() {
+        TABLES.sql("UPDATE outbox_quarantine SET failed_consumer = 'crm'");
+        assertThat(select(OPERATOR, 1, "Discard").text()).contains("for all consumers, after failing in crm");
+
+        TABLES.park("orders@crm", UUID.randomUUID().toString());
+        assertThat(select(OPERATOR, 1, "Discard").text()).contains("for crm").doesNotContain("after failing in");
     }
 
     @Test

@@ -62,17 +62,34 @@ public final class EventActions {
     public static Decision discard(Session session, UUID id, List<String> processedBy) throws SQLException {
         EventRow row = withdrawn(session, id, Optional.empty());
         if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
-            return discard(session, row, processedBy);
+            return discard(session, row, whoLosesIt(session, row, processedBy));
         }
         return rejected(session, id, row);
     }
 
-    /** The caller holds the lock. */
-    public static Decision discard(Session session, EventRow row) throws SQLException {
-        return discard(session, row, List.of());
+    /** An event's error names one consumer, but unless it is parked, all share its row. */
+    private static String whoLosesIt(Session session, EventRow row, List<String> processedBy) throws SQLException {
+        List<String> sharing = session.subscriptions().stream()
+                .filter(each -> each.running() && each.subscription().local())
+                .filter(each ->
+                        each.subscription().channel().equals(row.aggregate().channel()))
+                .map(each -> each.subscription().consumer())
+                .toList();
+        return (sharing.size() < 2
+                        ? ""
+                        : " It is deleted for all consumers of the channel: '" + String.join("', '", sharing) + "'.")
+                + (processedBy.isEmpty()
+                        ? ""
+                        : " It has already been processed by '" + String.join("', '", processedBy)
+                                + "', and that is not undone.");
     }
 
-    private static Decision discard(Session session, EventRow row, List<String> processedBy) throws SQLException {
+    /** The caller holds the lock. */
+    public static Decision discard(Session session, EventRow row) throws SQLException {
+        return discard(session, row, "");
+    }
+
+    private static Decision discard(Session session, EventRow row, String unlessParked) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
         Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
@@ -90,9 +107,8 @@ public final class EventActions {
             explanation +=
                     " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
                             + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
-        } else if (!processedBy.isEmpty()) {
-            explanation += " It has already been processed by '" + String.join("', '", processedBy)
-                    + "', and that is not undone.";
+        } else {
+            explanation += unlessParked;
         }
         return Decision.done(row, explanation).skipping(copy).withOrigin(origin).discarding(event);
     }

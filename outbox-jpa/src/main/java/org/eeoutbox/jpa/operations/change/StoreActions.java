@@ -8,6 +8,7 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -36,6 +37,11 @@ public final class StoreActions {
     }
 
     private static String whyNot(Session session, String channel, String state) throws SQLException {
+        ConsumerPause pause = session.stoppedChannels().get(channel);
+        if (pause != null) {
+            return state + "; nothing changed. Its events wait for the paused consumer '" + pause.consumer()
+                    + "', which has to be resumed by its name.";
+        }
         List<String> channels = session.channels();
         return channels.contains(channel)
                 ? state + "; nothing changed."

@@ -21,6 +21,7 @@ import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.Count;
@@ -85,17 +86,30 @@ public final class AggregateQuery {
         boolean firedHere = all.stream().anyMatch(event -> event.ownChannel().isPresent());
         List<AggregateView.Progress> progress =
                 firedHere ? List.of() : new SequenceSearch(lookup).progress(aggregate.type(), aggregate.storedId());
+        List<AggregateView.Summary> summary = describer.summarize(all);
+        notePauses(summary);
         return new Views.Aggregate(
                 owned(),
                 describer.describe(shown),
                 cut || more,
                 more ? Optional.of(cursor(all.get(end - 1)).text()) : Optional.empty(),
                 new Count(all.size(), cut),
-                describer.summarize(all),
+                summary,
                 all.stream().filter(EventFacts::blocks).map(EventFacts::id).toList(),
                 groups.otherActions(),
                 progress,
                 lookup.notes());
+    }
+
+    private void notePauses(List<AggregateView.Summary> summary) throws SQLException {
+        for (SubscriptionTable.Row row : lookup.session().subscriptions()) {
+            row.pause()
+                    .filter(pause ->
+                            summary.stream().anyMatch(each -> each.consumer().equals(Optional.of(pause.consumer()))))
+                    .ifPresent(pause -> lookup.note("The consumer '" + pause.consumer() + "' of the channel '"
+                            + pause.channel() + "' is paused, so "
+                            + (row.subscription().parks() ? "its" : "all that channel's") + " events wait."));
+        }
     }
 
     /** Another producer's id may have any characters, so it appears only as a hash. */
