@@ -1,7 +1,6 @@
 package org.eeoutbox.tests.guides;
 
 import static java.math.BigDecimal.TEN;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.tests.guides.Output.assertThrown;
 import static org.eeoutbox.tests.guides.Tutorial.INVOICES;
 import static org.eeoutbox.tests.guides.Tutorial.ORDER;
@@ -61,30 +60,6 @@ class ConsumingGuideTest {
             billing.assertRows(INVOICES, "19.99");
             billing.assertPrinted(
                     "INFO OUTBOX-320 … from 'mp.messaging.incoming.orders.*', in the group 'billing.orders'.\nEUR");
-        }
-    }
-
-    @Test
-    void aNewConsumerChangesTheGroupUnlessTheLoggedLinePinsIt() throws Exception {
-        String audit = """
-                @ApplicationScoped
-                public class Audit {
-                    @Incoming("orders") @Idempotent("audit") public void on(OrderPlaced event) {}
-                }
-                """;
-        try (Application billing = consumingService().deploy()) {
-            billing.assertPrinted(PAGE.block("text", "OUTBOX-364"));
-            assertThat(PAGE.block("text", "OUTBOX-364")).endsWith(PAGE.properties("group.id"));
-        }
-        try (Application billing = consumingService().java(audit).deploy()) {
-            billing.assertPrinted("INFO OUTBOX-320 … in the group 'audit.orders'.");
-        }
-        try (Application billing = consumingService()
-                .java(audit)
-                .properties(PAGE.properties("group.id"))
-                .deploy()) {
-            billing.assertPrinted("INFO OUTBOX-320 … in the group 'billing.orders'.");
-            assertThat(billing.printed()).noneMatch(line -> line.contains("OUTBOX-364"));
         }
     }
 

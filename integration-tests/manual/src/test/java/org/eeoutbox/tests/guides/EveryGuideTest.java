@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -18,33 +19,32 @@ import org.junit.platform.commons.support.ReflectionSupport;
 class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
-    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            Map.entry("tenants/schema.md", "integration-tests/servers/tenants WildFlyIT"),
-            Map.entry("tenants/database.md", "integration-tests/servers/tenants WildFlyIT"),
-            Map.entry("tenants/moving.md", "integration-tests/servers/tenants CopiedDatabaseIT"),
-            Map.entry("scheduling.md", "examples/recipes SchedulingGuideTest"),
-            Map.entry("recipes.md", "examples/recipes RecipePagesTest"),
-            Map.entry("recipes/webhook.md", "examples/recipes RecipePagesTest"),
-            Map.entry("recipes/recurring-event.md", "examples/recipes RecipePagesTest"),
-            Map.entry("recipes/idempotency-key.md", "examples/recipes RecipePagesTest"),
-            Map.entry("recipes/last-attempt.md", "examples/recipes RecipePagesTest"),
-            Map.entry("schema-registries.md", "integration-tests/brokers/formats RegistryPageTest"),
-            Map.entry("cdc.md", "outbox-ra/adapter CdcPageTest"));
+    private static final Map<String, String> ELSEWHERE = Map.of(
+            "tenants/database.md", "integration-tests/servers/tenants WildFlyIT",
+            "scheduling.md", "examples/recipes SchedulingGuideTest",
+            "recipes.md", "examples/recipes RecipePagesTest",
+            "formats.md", "integration-tests/brokers/formats RegistryPageTest",
+            "cdc.md", "outbox-ra/adapter CdcPageTest");
+
+    /** The overview of the brokers and the rules of JSON have only fragments. Their modules test equivalent code. */
+    private static final Set<String> NOT_RUN = Set.of("brokers.md", "json.md");
 
     @Test
     void everyGuideIsRunHereOrByANamedTest() {
-        Set<String> run = new HashSet<>(ELSEWHERE.keySet());
+        Map<String, Set<Integer>> covered = new HashMap<>();
         for (Class<?> test :
                 ReflectionSupport.findAllClassesInPackage(getClass().getPackageName(), type -> true, name -> true)) {
             AnnotationSupport.findAnnotatedFieldValues(test, RegisterExtension.class, Guide.class)
-                    .forEach(guide -> run.add(guide.name()));
+                    .forEach(guide -> covered.computeIfAbsent(guide.name(), page -> new HashSet<>())
+                            .addAll(guide.positions()));
         }
         String index = Guide.read("docs/README.md");
-        String guides = index.substring(index.indexOf("## Guides"), index.indexOf("## Reference"));
+        String guides = index.substring(index.indexOf("## Build"), index.indexOf("## Run"));
 
         assertThat(Pattern.compile("]\\(([^)#]+)").matcher(guides).results().map(link -> link.group(1)))
+                .filteredOn(page -> !ELSEWHERE.containsKey(page) && !NOT_RUN.contains(page))
                 .isNotEmpty()
-                .isSubsetOf(run);
+                .allSatisfy(page -> assertThat(covered.get(page)).as(page).containsAll(new Guide(page).positions()));
     }
 
     @Test

@@ -112,7 +112,10 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         LinkedRow row = request.undelivered().orElse(null);
         if (inbox instanceof Processed processed) {
             conclusion = new Conclusion(
-                    State.PROCESSED, "The inbox has the request's key.", Optional.of(processed.at()), Optional.empty());
+                    State.PROCESSED,
+                    "The request's effect is committed.",
+                    Optional.of(processed.at()),
+                    Optional.empty());
         } else if (row != null) {
             conclusion = row.info().state() == EventState.QUARANTINED
                     ? Conclusion.of(State.QUARANTINED, "The request is quarantined until an operator decides.", row)
@@ -150,7 +153,7 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
         if (inbox instanceof Processed processed) {
             return new Conclusion(
                     State.PROCESSED,
-                    "The inbox has its key."
+                    "Its effect is committed."
                             + undelivered.map(ConsumerFacts::duplicate).orElse(""),
                     Optional.of(processed.at()),
                     undelivered);
