@@ -47,7 +47,7 @@ class ConsumingGuideTest {
     void anotherServiceReadsTheTopicAndUpcastsOlderEvents() throws Exception {
         Project project = shop().without("Orders")
                 .properties(PAGE.properties("bootstrap.servers"))
-                .properties(PAGE.properties("group.id"))
+                .properties(Guide.quote("brokers/kafka.md", "properties", "group.id"))
                 .java(PAGE.java("class AddCurrency"))
                 .java("""
                         @ConsumedEvent(type = "order.placed", version = 2)
