@@ -63,12 +63,6 @@ class ConsumingGuideTest {
         }
     }
 
-    private static Project consumingService() throws IOException {
-        return shop().without("Orders")
-                .java("@ConsumedEvent(type = \"order.placed\") public record OrderPlaced(BigDecimal total) {}")
-                .properties(PAGE.properties("bootstrap.servers"));
-    }
-
     @Test
     void eightCallsRunAtOnce() throws Exception {
         Project project = shop().properties(PAGE.properties("concurrency"))
