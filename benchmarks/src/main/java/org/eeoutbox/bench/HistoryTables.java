@@ -132,7 +132,9 @@ final class HistoryTables implements AutoCloseable {
         sql.execute("TRUNCATE outbox_event");
         String last = "outbox_published e WHERE sequence = " + EVENTS_PER_AGGREGATE;
         for (String consumer : List.of("billing", "shipping")) {
-            sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES ('orders', ?, TRUE, CURRENT_TIMESTAMP)", consumer);
+            sql.update(
+                    "INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES ('orders', ?, TRUE, CURRENT_TIMESTAMP)",
+                    consumer);
             sql.update(
                     "INSERT INTO outbox_inbox SELECT ?, CAST(id AS text), published_at FROM outbox_published"
                             + " WHERE position > ? ORDER BY position",

@@ -39,7 +39,9 @@ final class ScheduledDrain {
         double scheduled = scheduled(EVENTS);
         double ratio = scheduled / ordinary;
         System.out.printf(Locale.ROOT, "| %,d | %,.0f | %,.0f | %.2f |%n", EVENTS, ordinary, scheduled, ratio);
-        return ratio >= MIN_RATIO ? List.of() : List.of("Scheduled events drain at less than a fifth of the ordinary rate.");
+        return ratio >= MIN_RATIO
+                ? List.of()
+                : List.of("Scheduled events drain at less than a fifth of the ordinary rate.");
     }
 
     private double ordinary(int events) throws SQLException {
