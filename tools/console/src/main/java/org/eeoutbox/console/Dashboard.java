@@ -32,6 +32,7 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
      * @param own empty if this database does not publish the channel
      * @param counts with the consumers' parked events; empty if all events stay in a broker
      * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
+     * @param stalled whether its messages from a broker make no progress on this node
      * @param held whether the channel stands still only because one of its consumers is paused
      */
     record Group(
@@ -40,6 +41,7 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
             Optional<Counts> counts,
             List<Row> rows,
             boolean behind,
+            boolean stalled,
             boolean held) {}
 
     /**
@@ -106,6 +108,8 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
                     counts,
                     rows,
                     behind,
+                    overview.stalledConsumers().stream()
+                            .anyMatch(each -> each.channel().equals(channel)),
                     own.isPresent() && isHeld(own.get().status(), rows)));
         });
         return new Dashboard(
