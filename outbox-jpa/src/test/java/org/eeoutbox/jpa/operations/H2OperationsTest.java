@@ -63,6 +63,22 @@ class H2OperationsTest extends BulkContract {
     }
 
     @Test
+    void aBulkRepublishDoesNotReadThePausesForEachEvent() throws SQLException {
+        for (int i = 0; i < 5; i++) {
+            tables.quarantined(Event.unordered("a"), "x", "x");
+        }
+        List<String> reads = new ArrayList<>();
+        DataSource watched = BeforeStatement.watching(pool, "outbox_subscription", reads::add);
+
+        new OperationsDatabase(watched, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT))
+                .as("alice")
+                .republish(EventCriteria.in(EventState.QUARANTINED), WHY, progress -> {});
+
+        assertThat(waiting()).hasSize(5);
+        assertThat(reads).hasSize(1);
+    }
+
+    @Test
     void committedActionsAreLoggedWithoutTheirReasonAndAggregate() throws SQLException {
         Event event = tables.quarantined(Event.unordered("jane@example.com"), "x", "x");
         tables.quarantined(Event.unordered("jane@example.com"), "x", "x");

@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
 
 /** One transaction of an operator: its statements, locks and state transitions. */
 public final class Session {
@@ -35,6 +36,7 @@ public final class Session {
     private final Map<ShardId, Transitions> shards = new HashMap<>();
     private final ActionLog log = new ActionLog();
     private int version;
+    private @Nullable List<SubscriptionTable.Row> subscriptions;
 
     Session(Sql sql, Operator operator) {
         this.sql = sql;
@@ -136,14 +138,23 @@ public final class Session {
         return stopped;
     }
 
-    /** None if the tables are too old, or if the roles have not been renewed since their migration. */
+    /**
+     * None if the tables are too old, or if the roles have not been renewed since their migration. They are read once, since a bulk
+     * operation asks for each row.
+     */
     public List<SubscriptionTable.Row> subscriptions() throws SQLException {
-        if (!hasVersion(SubscriptionTable.SCHEMA_VERSION)) {
-            return List.of();
+        if (subscriptions == null) {
+            subscriptions = hasVersion(SubscriptionTable.SCHEMA_VERSION) ? readSubscriptions() : List.of();
         }
+        return subscriptions;
+    }
+
+    private List<SubscriptionTable.Row> readSubscriptions() throws SQLException {
         Savepoint before = sql.connection().setSavepoint();
         try {
-            return new SubscriptionTable(sql).all();
+            List<SubscriptionTable.Row> all = new SubscriptionTable(sql).all();
+            sql.connection().releaseSavepoint(before);
+            return all;
         } catch (SQLException e) {
             if (!SqlErrors.isDenied(e)) {
                 throw e;
