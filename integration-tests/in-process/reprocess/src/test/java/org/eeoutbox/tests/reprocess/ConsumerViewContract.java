@@ -134,7 +134,7 @@ abstract class ConsumerViewContract extends Deployed {
 
         // A relay of release 5 renews only this column, and its consumers may take other types.
         stopNodes();
-        database.execute("UPDATE outbox_consumer SET seen_at = CURRENT_TIMESTAMP");
+        database.execute("UPDATE outbox_consumer SET seen_at = seen_at + INTERVAL '1' SECOND");
         assertThat(states()).containsExactly("Mailer UNKNOWN", "billing PROCESSED", "shipping UNKNOWN");
         assertThat(newest().consumers().get(2).explanation()).isEqualTo("The inbox has no key for it.");
     }
