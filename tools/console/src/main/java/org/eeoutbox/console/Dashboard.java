@@ -33,7 +33,7 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
      * @param counts with the consumers' parked events; empty if all events stay in a broker
      * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
      * @param stalled whether its messages from a broker make no progress on this node
-     * @param held whether the channel stands still only because one of its consumers is paused
+     * @param held whether the channel is stopped only because one of its consumers is paused
      */
     record Group(
             String channel,
