@@ -31,10 +31,11 @@ final class Database {
     private static final String MYSQL_PROCEDURE =
             "CREATE PROCEDURE serialization_failure(event integer) SIGNAL SQLSTATE '40001'";
 
-    /** MySQL's rows do not show which transaction has written them. A transaction stores its keys in one statement, which this names. */
+    /** MySQL's rows do not show which transaction has written them, so this records the Performance Schema's id for it. */
     private static final String MYSQL_TRIGGER = """
             CREATE TRIGGER inbox_transaction AFTER INSERT ON outbox_inbox FOR EACH ROW
-            INSERT INTO inbox_transaction VALUES (NEW.consumer, CONCAT(CONNECTION_ID(), ' ', NOW(6)))
+            INSERT INTO inbox_transaction SELECT NEW.consumer, CONCAT(thread_id, ' ', event_id)
+            FROM performance_schema.events_transactions_current WHERE thread_id = PS_CURRENT_THREAD_ID()
             """;
 
     final DatabaseServer server;
