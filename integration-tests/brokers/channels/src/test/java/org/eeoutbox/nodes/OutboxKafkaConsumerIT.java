@@ -161,7 +161,7 @@ class OutboxKafkaConsumerIT {
 
         eventually().until(() -> kafka.committed(0) == 4); // Past the last marker.
         assertThat(numbers("a")).containsExactly(2);
-        assertThat(lag(node, 0)).isZero();
+        eventually().until(() -> lag(node, 0) == 0); // NaN until the partition's end has been read.
     }
 
     @Test
