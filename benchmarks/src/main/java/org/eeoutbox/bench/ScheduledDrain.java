@@ -16,7 +16,7 @@ final class ScheduledDrain {
     private static final int WARM_UP_EVENTS = 100_000;
     private static final int AGGREGATES = 1_000;
 
-    /** The manual states about a quarter as the product's limit. */
+    /** The manual states a quarter to a third as the product's limit. */
     private static final double MIN_RATIO = 0.2;
 
     private static final String CHANNEL = "orders";
