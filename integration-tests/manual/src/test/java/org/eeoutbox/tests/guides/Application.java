@@ -130,6 +130,12 @@ final class Application implements AutoCloseable {
         return rows("SELECT id FROM outbox_quarantine").get(0);
     }
 
+    /** The id that an operator sees for the only quarantined event. If that is parked, it need not be the row's. */
+    String listedId() throws SQLException, ReflectiveOperationException {
+        quarantined();
+        return outboxctl("outboxctl find").lines().toList().get(1).split(" ", 2)[0];
+    }
+
     /** From now on events are delivered in the background, and this class's assertions wait for their condition. */
     Node startNode() {
         node = new Node(beans());

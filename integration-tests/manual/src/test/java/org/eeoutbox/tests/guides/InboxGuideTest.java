@@ -63,7 +63,7 @@ class InboxGuideTest {
 
             billing.execute("DELETE FROM invoice");
             node.receive("orders", event("8", 1), event("8", 2), event("8", 4));
-            billing.outboxctl(PAGE.block("sh", "outboxctl repair").replace("COPY", billing.quarantined()));
+            billing.outboxctl(PAGE.block("sh", "outboxctl repair").replace("ID", billing.listedId()));
             billing.assertRows(INVOICES, "1.00", "2.00", "4.00");
         }
     }

@@ -54,7 +54,7 @@ class OtherProducersGuideTest {
                     Node.record(TOPIC, "43", "{\"total\":1}", "id", "43"),
                     Node.record(TOPIC, "44", "{\"total\":2}"));
             shop.assertPrinted(PAGE.block("text", "has no header"));
-            shop.outboxctl(PAGE.block("sh", "outboxctl repair").replace("COPY", shop.quarantined()));
+            shop.outboxctl(PAGE.block("sh", "outboxctl repair").replace("ID", shop.listedId()));
 
             shop.assertRows("SELECT total FROM invoice ORDER BY total", "1.00", "2.00", "19.99");
             assertThat(shop.printed())
