@@ -5,9 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,9 +21,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.naming.NamingException;
-import javax.tools.ToolProvider;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.lab.Command;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
@@ -87,18 +85,19 @@ class ShapesIT {
         return war;
     }
 
+    /** Forks the compiler: for Payara 7, {@code java.home} names a newer JDK, which this JVM's compiler cannot read. */
     private static Path compile(List<Shape> shapes) throws IOException {
         Path folder = Files.createTempDirectory(Lab.temporaryFiles(), "shapes");
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+        String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
+        List<String> command = new ArrayList<>(
+                List.of(javac, "--release", "17", "-proc:none", "-cp", System.getProperty("java.class.path")));
         for (Shape shape : shapes) {
             for (Map.Entry<String, String> source : shape.sources().entrySet()) {
-                arguments.add(Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue())
+                command.add(Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue())
                         .toString());
             }
         }
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments.toArray(String[]::new));
-        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        Command.run(folder, command);
         return folder;
     }
 
