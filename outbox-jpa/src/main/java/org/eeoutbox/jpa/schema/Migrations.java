@@ -145,6 +145,12 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
      * own them. They are not upgraded inside a transaction, which a failure would abort.
      */
     public Optional<String> createAtStartup(String alternatives) throws SQLException {
+        synchronized (dialect.migrationMonitor()) {
+            return createOrUpgrade(alternatives);
+        }
+    }
+
+    private Optional<String> createOrUpgrade(String alternatives) throws SQLException {
         if (check(false, alternatives).isPresent()) {
             return isInTransaction() ? check(true, alternatives) : migrate(alternatives, REQUIRED_ATTEMPTS);
         }

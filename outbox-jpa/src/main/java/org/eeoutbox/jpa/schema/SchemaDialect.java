@@ -43,6 +43,11 @@ public interface SchemaDialect extends Syntax {
         return work.in(sql);
     }
 
+    /** What an application holds while it creates its tables. Only an embedded database needs a shared one. */
+    default Object migrationMonitor() {
+        return new Object();
+    }
+
     /** Whether an attempt at a migration failed only because a table was in use. */
     default boolean isLockTimeout(SQLException failure) {
         return false;

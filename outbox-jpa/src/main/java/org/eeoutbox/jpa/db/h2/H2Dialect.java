@@ -24,6 +24,15 @@ public final class H2Dialect implements Dialect {
         return new Release("H2", 2, 2);
     }
 
+    /**
+     * H2 adds a column by copying the table, so concurrent migrations can lose each other's columns. A string literal is
+     * the same object in all WARs of a server.
+     */
+    @Override
+    public Object migrationMonitor() {
+        return "org.eeoutbox.jpa.db.h2.migration";
+    }
+
     /** MERGE fails when two sessions create the same row, so the writers of a channel take turns. */
     @Override
     public List<Counter> advanceCounters(CallerSql sql, List<Counter> increments) {
