@@ -83,6 +83,14 @@ public interface Parking {
     boolean hasLater(AggregateKey aggregate, EventOrder event);
 
     /**
+     * Finds out whether an aggregate's next scheduled event has to be parked behind earlier ones.
+     *
+     * @param aggregate with the consumer's channel
+     * @return whether it has a copy that was parked with a due time, and has neither succeeded nor failed yet
+     */
+    boolean hasScheduled(AggregateKey aggregate);
+
+    /**
      * Looks for a copy.
      *
      * @param id of its row
@@ -111,7 +119,7 @@ public interface Parking {
      * Commits a copy, behind its aggregate's earlier ones if it is ordered, unless it is parked already.
      *
      * @param id the id of its row, the same for each delivery
-     * @param message with the consumer's channel
+     * @param message with the consumer's channel; if it has a due time, the copy is due at once, after the earlier ones that had one
      * @param sorted whether the copy is made unordered if the queue {@linkplain #hasLater has a later one}
      * @param original the row that it is a copy of, which is locked meanwhile; null for a broker's message
      * @return the copy's shard; empty if nothing was parked because the original is not {@linkplain #isUnchanged unchanged}

@@ -87,6 +87,10 @@ public enum ConsumerLog implements LogMessage {
     NO_TENANT(350, Level.WARNING, "The consumer '%s' cannot process event %s of channel '%s', which is kept. %s"),
     PAUSED(370, Level.INFO, "The consumer '%s' of channel '%s' is paused on this node. %s until it is resumed."),
     RESUMED(371, Level.INFO, "The consumer '%s' of channel '%s' is resumed on this node."),
+    FOREIGN_PAUSE(
+            372,
+            Level.WARNING,
+            "The consumer '%s' of channel '%s' is paused, but this deployment does not have it, and that pause does not stop these consumers: %s. If one of them has replaced it, pause that one. If no other deployment has it, end its pause with 'outboxctl resume %2$s --consumer %1$s'."),
     STORE_HELD(
             351,
             Level.WARNING,

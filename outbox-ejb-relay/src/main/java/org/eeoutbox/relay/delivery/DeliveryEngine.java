@@ -102,7 +102,7 @@ public final class DeliveryEngine {
         for (ConsumerChannel channel : registry.channels()) {
             add(new ChannelDeliveries(channel, routes, judge, observers, this::parked), defaults);
         }
-        pauses = new Pauses(List.copyOf(deliveries.values()), parking);
+        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore());
     }
 
     private void add(ChannelDeliveries events, Defaults defaults) {

@@ -1,25 +1,32 @@
 package org.eeoutbox.relay.delivery;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.PauseReader;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.spi.ShardId;
 
 /**
  * Reports a node's consumers to the default store, and applies the pauses that operators have set there. While that store cannot be
- * read, the pauses stay as they were. One thread at a time may refresh it, and any may read it.
+ * read, the pauses stay as they were. Thread-safe.
  */
 public final class Pauses {
 
@@ -29,20 +36,26 @@ public final class Pauses {
     /** A server's pool logs each connection that it cannot open. */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
 
-    /** The tables may be migrated while the node runs. */
-    private static final Duration AFTER_OLD_TABLES = Duration.ofMinutes(1);
+    /** While it delivers a channel in spite of another deployment's pause, its reports are the operators' evidence of that. */
+    private static final Duration BESIDE_FOREIGN_PAUSE = Duration.ofSeconds(5);
 
     private final List<ChannelDeliveries> channels;
     private final Map<Subscription, Recipient> consumers = new LinkedHashMap<>();
-    private final Supplier<Parking> store;
+    private final Tables store;
+    private final PauseReader reader;
+    private final ReentrantLock reporting = new ReentrantLock();
+    private volatile Runnable onChange = () -> {};
+    private volatile Set<String> foreign = Set.of();
     private boolean begun;
-    private long readAt;
-    private long reportAt;
+    private boolean reported;
+    private long reportedAt;
 
-    Pauses(List<ChannelDeliveries> channels, Supplier<Parking> store) {
+    Pauses(List<ChannelDeliveries> channels, Tables store) {
         this.channels = channels;
         this.store = store;
+        this.reader = new PauseReader(store, this::apply);
         for (ChannelDeliveries events : channels) {
+            events.pauseCheck().use(reader);
             ConsumerChannel channel = events.channel();
             for (Recipient each : events.recipients()) {
                 consumers.put(
@@ -51,41 +64,60 @@ public final class Pauses {
         }
     }
 
-    /** Returns whether a consumer was paused or resumed. Blocks while the database does. The time is in monotonic nanoseconds. */
-    public boolean refresh(long now) {
-        if (!begun) {
-            begun = true;
-            readAt = now;
-            reportAt = now;
-        }
-        if (now - readAt < 0) {
-            return false;
-        }
-        boolean changed = false;
-        try {
-            Optional<Set<String>> paused = store.get().paused();
-            if (paused.isEmpty()) {
-                readAt = now + AFTER_OLD_TABLES.toNanos();
-                return false;
-            }
-            changed = apply(paused.get());
-            if (now - reportAt >= 0) {
-                store.get().report(List.copyOf(consumers.keySet()));
-                reportAt = now + RENEWAL.toNanos();
-            }
-        } catch (RuntimeException e) {
-            // An application may consume without any tables. An outage is reported by those who need them.
-            LOG.log(System.Logger.Level.DEBUG, "Could not refresh the consumers' pauses.", e);
-            readAt = now + AFTER_FAILURE.toNanos();
-        }
-        return changed;
+    /** Sets what to run when a consumer has been paused or resumed. That runs on any thread, and must not block. */
+    public void onChange(Runnable listener) {
+        onChange = listener;
     }
 
-    private boolean apply(Set<String> paused) {
+    /** Listens to the default store's relay, so that its first poll after an outage reads the pauses before anything is claimed. */
+    public RelayListener storeListener() {
+        return new RelayListener() {
+            @Override
+            public void storeFailed(Throwable cause) {
+                reader.doubt();
+            }
+
+            @Override
+            public void looked(Set<ShardId> pending) {
+                reader.catchUp();
+            }
+        };
+    }
+
+    /** To be called at each heartbeat. Blocks while the database does. The time is in monotonic nanoseconds. */
+    public void refresh(long now) {
+        if (reader.refresh(now) && reporting.tryLock()) {
+            try {
+                reportIfDue(now);
+            } finally {
+                reporting.unlock();
+            }
+        }
+    }
+
+    private void reportIfDue(long now) {
+        Duration renewal = foreign.isEmpty() ? RENEWAL : BESIDE_FOREIGN_PAUSE;
+        if (begun && now - reportedAt < (reported ? renewal : AFTER_FAILURE).toNanos()) {
+            return;
+        }
+        begun = true;
+        reportedAt = now;
+        try {
+            store.parking().get().report(List.copyOf(consumers.keySet()));
+            reported = true;
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not report this node's consumers.", e);
+            reported = false;
+        }
+    }
+
+    private void apply(Set<String> paused) {
         boolean changed = false;
+        Set<String> others = new HashSet<>(paused);
         for (Map.Entry<Subscription, Recipient> each : consumers.entrySet()) {
             Subscription own = each.getKey();
             boolean wanted = paused.contains(own.ownChannel());
+            others.remove(own.ownChannel());
             if (wanted != each.getValue().isPaused()) {
                 each.getValue().setPaused(wanted);
                 changed = true;
@@ -93,7 +125,28 @@ public final class Pauses {
                 (wanted ? ConsumerLog.PAUSED : ConsumerLog.RESUMED).log(null, own.consumer(), own.channel(), events);
             }
         }
-        return changed;
+        others.removeIf(name -> lookalikes(name).isEmpty());
+        others.stream().filter(name -> !foreign.contains(name)).forEach(this::warnOfForeignPause);
+        foreign = others;
+        if (changed) {
+            onChange.run();
+        }
+    }
+
+    /** This node's consumers that may have replaced a paused one: those of its channel, and those of its name. */
+    private List<Subscription> lookalikes(String paused) {
+        return consumers.keySet().stream()
+                .filter(own -> ParkingChannel.holds(paused, Optional.of(own.channel()), Optional.empty())
+                        || ParkingChannel.holds(paused, Optional.empty(), Optional.of(own.consumer())))
+                .toList();
+    }
+
+    private void warnOfForeignPause(String paused) {
+        ParkingChannel absent = ParkingChannel.parse(paused).orElseThrow();
+        String own = lookalikes(paused).stream()
+                .map(each -> "'" + each.consumer() + "' of '" + each.channel() + "'")
+                .collect(joining(", "));
+        ConsumerLog.FOREIGN_PAUSE.log(null, absent.consumer(), absent.channel(), own);
     }
 
     /** Whether one consumer is paused. */

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.Stores;
@@ -16,6 +15,7 @@ import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.delivery.Pauses;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
@@ -52,7 +52,6 @@ public final class Node {
     private final Optional<NodeMetrics> metrics;
     private final Cleanup cleaning = new Cleanup();
     private final Cleanup reading = new Cleanup();
-    private final ReentrantLock readingPauses = new ReentrantLock();
     private volatile Optional<String> walState = Optional.empty();
 
     private Node(ChannelExtension plan, Instance<Object> beans, Host host) {
@@ -91,7 +90,8 @@ public final class Node {
     public static Node start(ChannelExtension plan, Instance<Object> beans, Host host) {
         Node node = new Node(plan, beans, host);
         try {
-            node.refreshPauses();
+            node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine.pauses())));
+            node.followPauses();
             if (host.hasIncomingConnectors()) {
                 node.delivery.ifPresent(engine -> plan.consumers().subscribe(engine, beans));
             }
@@ -144,29 +144,16 @@ public final class Node {
         pace.storeRecovered();
     }
 
-    /** After a change every store is polled, since an idle one would not notice that its events can go on. */
     private void followPauses() {
-        if (!readingPauses.tryLock()) {
-            return;
-        }
-        try {
-            if (refreshPauses()) {
-                publishing.ifPresent(each -> each.pace().committed());
-                stores.statuses().forEach(store -> stores.poll(store.name()));
-            }
-        } finally {
-            readingPauses.unlock();
-        }
+        delivery.ifPresent(engine -> engine.pauses().refresh(runtime.nanoClock().getAsLong()));
     }
 
-    private boolean refreshPauses() {
-        boolean changed = delivery.isPresent()
-                && delivery.get().pauses().refresh(runtime.nanoClock().getAsLong());
-        if (changed) {
-            Set<String> waiting = delivery.get().pauses().waitingChannels();
-            receivers.connectors().forEach(each -> each.pause(waiting));
-        }
-        return changed;
+    /** Every store is polled, since an idle one would not notice that its events can go on. */
+    private void pausesChanged(Pauses pauses) {
+        Set<String> waiting = pauses.waitingChannels();
+        receivers.connectors().forEach(each -> each.pause(waiting));
+        publishing.ifPresent(each -> each.pace().committed());
+        stores.statuses().forEach(store -> stores.poll(store.name()));
     }
 
     /** Runs the default store's retention. To be called about once a minute. */

@@ -123,11 +123,10 @@ final class Publishing {
 
     private Endpoints defaultStore(OutboxStore store, Destinations brokers) {
         Destinations all = delivery.map(engine -> engine.destinations(brokers)).orElse(brokers);
-        return new Endpoints(
-                store,
-                host.destinations(all),
-                figures,
+        List<RelayListener> listeners = new ArrayList<>(
                 List.of(new LoggingListener(host::nanoTime, settings.names()), vitals.listener(), pace));
+        delivery.ifPresent(engine -> listeners.add(engine.pauses().storeListener()));
+        return new Endpoints(store, host.destinations(all), figures, listeners);
     }
 
     private Endpoints listedStore(Store store, Destinations brokers) {

@@ -101,6 +101,11 @@ public final class JdbcParking implements Parking {
     }
 
     @Override
+    public boolean hasScheduled(AggregateKey key) {
+        return read(sql -> queue(sql, key).hasScheduled());
+    }
+
+    @Override
     public boolean contains(UUID id) {
         return read(sql -> sql.exists(EXISTS, id, id, id));
     }
@@ -172,6 +177,9 @@ public final class JdbcParking implements Parking {
                 if (!sql.exists(EXISTS, id, id, id)) {
                     boolean late = sorted && queue(sql, key).hasLater(new EventOrder(message.headers()));
                     OutboxMessage copy = late ? message.toBuilder().unordered().build() : message;
+                    if (copy.availableAt().isPresent()) {
+                        copy = copy.toBuilder().availableAt(sql.now()).build();
+                    }
                     new EventWriter(capture, schema)
                             .write(List.of(new PendingEvent(id, copy, Instant.now(), shard, copy.headers())));
                 }

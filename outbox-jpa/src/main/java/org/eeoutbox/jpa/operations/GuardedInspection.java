@@ -91,7 +91,10 @@ public class GuardedInspection implements OutboxInspection {
                         VIEWER,
                         "read the overview",
                         session -> new OverviewQuery(
-                                        session.sql(), session.sql().now(), session.stoppedChannels())
+                                        session.sql(),
+                                        session.sql().now(),
+                                        session.stoppedChannels(),
+                                        session.subscriptions())
                                 .read());
     }
 

@@ -94,7 +94,9 @@ public final class BatchDelivery implements Batcher {
         Route tenant = shares.stream()
                 .flatMap(List::stream)
                 .findFirst()
-                .flatMap(first -> admit(first.events().get(0)))
+                .map(first -> first.events().get(0))
+                .filter(first -> !channel.pauseCheck().isDue(first))
+                .flatMap(this::admit)
                 .orElse(null);
         if (tenant == null) {
             return true;
@@ -166,7 +168,9 @@ public final class BatchDelivery implements Batcher {
             return false;
         }
         try {
-            return hold == null || hold.isClear(event.route(), row == null ? ofBatch : row.queues());
+            return hold == null
+                    || (hold.isClear(event.route(), row == null ? ofBatch : row.queues())
+                            && !hold.followsScheduled(event.route()));
         } catch (RuntimeException e) {
             return false; // Its single delivery asks again.
         }

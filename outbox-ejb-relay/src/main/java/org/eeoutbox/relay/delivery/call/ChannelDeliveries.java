@@ -39,6 +39,7 @@ public final class ChannelDeliveries {
     private final List<CallObserver> observers;
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
+    private final PauseCheck pauseCheck;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
 
     /**
@@ -57,6 +58,7 @@ public final class ChannelDeliveries {
         this.routes = routes;
         this.judge = judge;
         this.observers = observers;
+        this.pauseCheck = new PauseCheck(channel, routes);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
@@ -87,6 +89,10 @@ public final class ChannelDeliveries {
 
     public Judge judge() {
         return judge;
+    }
+
+    public PauseCheck pauseCheck() {
+        return pauseCheck;
     }
 
     /** In the order in which they are called. */

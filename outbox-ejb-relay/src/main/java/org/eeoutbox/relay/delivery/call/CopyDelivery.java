@@ -56,6 +56,7 @@ public final class CopyDelivery extends Delivery {
             String source,
             Predicate<Failure> honoured) {
         super(
+                deliveries.pauseCheck(),
                 deliveries.whole(Source.PARKED_COPY, copy),
                 deliveries.entries(List.of(consumer), Source.PARKED_COPY, copy),
                 copy);

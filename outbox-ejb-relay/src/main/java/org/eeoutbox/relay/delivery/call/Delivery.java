@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Delivery implements Affinity {
 
+    private final PauseCheck pauses;
     private final Entry whole;
     private final List<Entry> entries;
     private final @Nullable LocalRow row;
@@ -30,7 +31,8 @@ public abstract class Delivery implements Affinity {
      * @param whole counts the failures that are no consumer's, such as an unreadable message
      * @param row null for a broker's message
      */
-    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row) {
+    protected Delivery(PauseCheck pauses, Entry whole, List<Entry> entries, @Nullable LocalRow row) {
+        this.pauses = pauses;
         this.whole = whole;
         this.entries = entries;
         this.row = row;
@@ -46,10 +48,14 @@ public abstract class Delivery implements Affinity {
             awaited |= entry.awaitsTurn();
         }
         running = true;
-        if (awaited && whole.awaitsTurn() && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
+        if (awaited
+                && whole.awaitsTurn()
+                && pauses.admits(this)
+                && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
             return Action.RELEASED;
         }
         running = false;
+        pauses.ran(this);
         return isDelivered() ? Action.DELIVERED : combined(System.nanoTime());
     }
 

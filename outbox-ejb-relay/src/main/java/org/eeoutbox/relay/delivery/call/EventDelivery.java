@@ -8,6 +8,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
@@ -33,7 +34,11 @@ final class EventDelivery extends Delivery {
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
-        super(channel.whole(sourceOf(row), row), channel.entries(channel.recipients(), sourceOf(row), row), row);
+        super(
+                channel.pauseCheck(),
+                channel.whole(sourceOf(row), row),
+                channel.entries(channel.recipients(), sourceOf(row), row),
+                row);
         this.channel = channel;
         this.routes = channel.routes();
         this.reader = reader;
@@ -114,6 +119,9 @@ final class EventDelivery extends Delivery {
 
     /** Null if the aggregate has no parked events that must come first. */
     private @Nullable Action waitBehindParked(Recipient consumer, Hold hold, Entry entry, Route route) {
+        if (hold.followsScheduled(route)) {
+            return park(consumer, hold, entry, route, null);
+        }
         LocalRow row = row();
         if (row != null && row.isClaimed() && hold.isClear(route, row.queues())) {
             return null;
@@ -132,7 +140,7 @@ final class EventDelivery extends Delivery {
         return null;
     }
 
-    /** Starts a queue, after a failure or else because the consumer is paused. */
+    /** Starts a queue, after a failure or else because the consumer is paused or is catching up on scheduled events. */
     private Action park(Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure) {
         LocalRow row = row();
         if (row != null) {
@@ -142,7 +150,12 @@ final class EventDelivery extends Delivery {
         try {
             OutboxMessage copy =
                     channel.copy(consumer, route.event(), route.home().aggregate());
-            id = hold.parkFailed(route, failure == null ? copy : RecordedFailure.addTo(copy, failure), original());
+            if (failure != null) {
+                copy = RecordedFailure.addTo(copy, failure);
+            } else if (route.isScheduled()) {
+                copy = ParkedCopy.inTurn(copy);
+            }
+            id = hold.parkFailed(route, copy, original());
         } catch (OutboxMessageException unstorable) {
             if (failure == null) {
                 return entry.withoutParking(Verdict.NotCalled.PAUSED);

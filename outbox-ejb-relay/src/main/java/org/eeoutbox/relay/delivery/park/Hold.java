@@ -60,6 +60,12 @@ public final class Hold {
         return route.queues().stream().allMatch(queue -> queues.contains(this, queue));
     }
 
+    /** Whether a scheduled event has to wait for earlier ones that were parked during a pause. Only such an event costs a query. */
+    public boolean followsScheduled(Route route) {
+        return route.isScheduled()
+                && route.parksIn().parking().get().hasScheduled(key(route.home().aggregate()));
+    }
+
     Set<Aggregate> withoutQueue(Tables store, Set<Aggregate> aggregates) {
         return aggregates.isEmpty()
                 ? Set.of()

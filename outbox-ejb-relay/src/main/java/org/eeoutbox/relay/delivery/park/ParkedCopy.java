@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -128,6 +129,11 @@ public final class ParkedCopy {
                             + ", which cannot be stored. Configure the channel to deliver bytes.");
         }
         return (Aggregates.ordering(metadata).isPresent() ? message : message.unordered()).build();
+    }
+
+    /** The same copy as a delayed event that is due, so that the relay keeps its order as it does that of the original. */
+    public static OutboxMessage inTurn(OutboxMessage copy) {
+        return copy.toBuilder().availableAt(Instant.EPOCH).build();
     }
 
     public static String names(Collection<String> consumers) {

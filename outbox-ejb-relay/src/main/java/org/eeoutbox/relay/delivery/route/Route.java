@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.route;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
@@ -40,6 +41,14 @@ public record Route(
         return local == null
                 ? new Route(other, scope, state, store, parksIn, fallback)
                 : new Route(other, scope, state, store, local, local);
+    }
+
+    /** Whether the event was scheduled. An aggregate's scheduled events keep their order among themselves, unless one fails. */
+    public boolean isScheduled() {
+        EventMetadata event = event().metadata();
+        return event.attribute("availableat").isPresent()
+                && Aggregates.of(event).isPresent()
+                && Aggregates.ordering(event).isEmpty();
     }
 
     /** Where a failure puts the event. */

@@ -74,6 +74,11 @@ public final class Routes {
         return tenancy != null;
     }
 
+    /** Whether any store besides the default one has been seen. */
+    public boolean hasSeveralStores() {
+        return severalStores;
+    }
+
     public Tables defaultStore() {
         return byDefault;
     }

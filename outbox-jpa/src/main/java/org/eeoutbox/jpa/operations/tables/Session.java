@@ -129,11 +129,8 @@ public final class Session {
     public Map<String, ConsumerPause> stoppedChannels() throws SQLException {
         Map<String, ConsumerPause> stopped = new HashMap<>();
         for (SubscriptionTable.Row row : subscriptions()) {
-            if (row.running() && row.pause().isPresent()) {
-                row.subscription()
-                        .stoppedByPause()
-                        .forEach(channel -> stopped.put(channel, row.pause().get()));
-            }
+            row.stoppedChannels()
+                    .forEach(channel -> stopped.put(channel, row.pause().orElseThrow()));
         }
         return stopped;
     }

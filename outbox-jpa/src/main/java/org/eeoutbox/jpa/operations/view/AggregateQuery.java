@@ -108,7 +108,8 @@ public final class AggregateQuery {
                             summary.stream().anyMatch(each -> each.consumer().equals(Optional.of(pause.consumer()))))
                     .ifPresent(pause -> lookup.note("The consumer '" + pause.consumer() + "' of the channel '"
                             + pause.channel() + "' is paused, so "
-                            + (row.subscription().parks() ? "its" : "all that channel's") + " events wait."));
+                            + (row.subscription().parks() || row.bypassed() ? "its" : "all that channel's")
+                            + " events wait."));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.EventReader;
@@ -25,6 +26,7 @@ import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -39,8 +41,10 @@ import org.jspecify.annotations.Nullable;
  * Derives each channel's state from the tables. Never reads history.
  *
  * @param stopped the channels that no relay claims because a consumer is paused
+ * @param consumers those that nodes have reported
  */
-public record OverviewQuery(Sql sql, Instant now, Map<String, ConsumerPause> stopped) {
+public record OverviewQuery(
+        Sql sql, Instant now, Map<String, ConsumerPause> stopped, List<SubscriptionTable.Row> consumers) {
 
     private static final Duration MAX_LAG = Duration.ofMinutes(1);
 
@@ -95,7 +99,29 @@ public record OverviewQuery(Sql sql, Instant now, Map<String, ConsumerPause> sto
         Verdict verdict =
                 verdict(channel, registration, oldest.flatMap(event -> lateness(event, lag)), quarantined, blocked);
         return new ChannelStatus(
-                channel, verdict.state(), verdict.reason(), pending, waiting, quarantined, blocked, oldest, lag);
+                channel,
+                verdict.state(),
+                verdict.reason() + bypassedPauses(channel),
+                pending,
+                waiting,
+                quarantined,
+                blocked,
+                oldest,
+                lag);
+    }
+
+    private String bypassedPauses(String channel) {
+        StringBuilder notes = new StringBuilder();
+        for (SubscriptionTable.Row row : consumers) {
+            Subscription own = row.subscription();
+            if (row.bypassed()
+                    && row.pause().isPresent()
+                    && (own.channel().equals(channel) || own.ownChannel().equals(channel))) {
+                notes.append(" A deployment without the paused consumer '" + own.consumer()
+                        + "' delivers the channel to its own consumers.");
+            }
+        }
+        return notes.toString();
     }
 
     private static Instant readySince(EventInfo event) {

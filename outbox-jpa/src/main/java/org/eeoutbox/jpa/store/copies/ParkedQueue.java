@@ -68,6 +68,14 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
                 : Parking.State.DRAINING;
     }
 
+    /** Scheduled events are outside the queue. Their copies are delayed rows, which the relay keeps in order until they fail. */
+    public boolean hasScheduled() throws SQLException {
+        String untried = "sequence IS NULL AND attempts = 0 AND reason IN ('" + Waiting.DELAYED + "', '"
+                + Waiting.RUNNING + "')";
+        Fragment query = Fragment.of("SELECT 'scheduled' FROM ").append(waiting(untried));
+        return !sql.strings(query.append(sql.syntax().limit(1))).isEmpty();
+    }
+
     public List<EventOrder> first(int copies) throws SQLException {
         return orders(first(Map.of(), copies));
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,20 +27,38 @@ public record SubscriptionTable(Sql sql) {
 
     private static final String KEY = " WHERE channel = ? AND consumer = ?";
 
-    /** {@code running} tells whether a node has reported the consumer lately. */
-    public record Row(Subscription subscription, boolean running, Optional<ConsumerPause> pause) {}
+    /** Release 6 gives each row of one report its own time on MySQL and MariaDB. */
+    private static final Duration SAME_REPORT = Duration.ofSeconds(2);
+
+    /**
+     * One consumer.
+     *
+     * @param running whether a node has reported it lately
+     * @param bypassed whether a running node has since reported its channel without it, and so does not wait for its pause
+     */
+    public record Row(Subscription subscription, boolean running, boolean bypassed, Optional<ConsumerPause> pause) {
+
+        /** The channels that no relay claims because of its pause. */
+        public Set<String> stoppedChannels() {
+            if (!running || pause.isEmpty()) {
+                return Set.of();
+            }
+            return bypassed ? Set.of(subscription.ownChannel()) : subscription.stoppedByPause();
+        }
+    }
 
     /** The rows are written in one order, so that two nodes do not deadlock. Names that do not fit are left out. */
     public void report(List<Subscription> consumers) throws SQLException {
-        String update = "UPDATE outbox_subscription SET is_local = ?, parks = ?, seen_at = CURRENT_TIMESTAMP" + KEY;
-        String insert = "INSERT INTO outbox_subscription (is_local, parks, channel, consumer, seen_at)"
-                + " VALUES (?, ?, ?, ?, CURRENT_TIMESTAMP)";
+        String update = "UPDATE outbox_subscription SET is_local = ?, parks = ?, seen_at = ?" + KEY;
+        String insert = "INSERT INTO outbox_subscription (is_local, parks, seen_at, channel, consumer)"
+                + " VALUES (?, ?, ?, ?, ?)";
+        Instant now = sql.now();
         for (Subscription each : consumers.stream()
                 .filter(own -> own.channel().length() <= OutboxMessage.MAX_CHANNEL)
                 .filter(own -> own.consumer().length() <= ConsumerTable.MAX_NAME)
                 .sorted(Comparator.comparing(Subscription::ownChannel))
                 .toList()) {
-            Object[] values = {each.local(), each.parks(), each.channel(), each.consumer()};
+            Object[] values = {each.local(), each.parks(), now, each.channel(), each.consumer()};
             if (sql.update(update, values) == 0) {
                 sql.update(insert, values);
             }
@@ -57,8 +76,9 @@ public record SubscriptionTable(Sql sql) {
         Instant recent = sql.now().minus(ConsumerTable.VALIDITY);
         return sql.list(
                 row -> read(row, recent),
-                "SELECT channel, consumer, is_local, parks, seen_at, paused_since, paused_by, pause_reason"
-                        + " FROM outbox_subscription ORDER BY channel, consumer");
+                "SELECT channel, consumer, is_local, parks, seen_at, paused_since, paused_by, pause_reason,"
+                        + " (SELECT MAX(o.seen_at) FROM outbox_subscription o WHERE o.channel = s.channel) AS channel_seen_at"
+                        + " FROM outbox_subscription s ORDER BY channel, consumer");
     }
 
     private Row read(ResultSet row, Instant recent) throws SQLException {
@@ -66,9 +86,12 @@ public record SubscriptionTable(Sql sql) {
         String consumer = row.getString("consumer");
         String actor = requireNonNullElse(row.getString("paused_by"), "");
         String reason = requireNonNullElse(row.getString("pause_reason"), "");
+        Instant seen = requireNonNull(sql.instant(row, "seen_at"));
+        Instant channelSeen = requireNonNull(sql.instant(row, "channel_seen_at"));
         return new Row(
                 new Subscription(channel, consumer, row.getBoolean("is_local"), row.getBoolean("parks")),
-                requireNonNull(sql.instant(row, "seen_at")).isAfter(recent),
+                seen.isAfter(recent),
+                channelSeen.isAfter(recent) && channelSeen.isAfter(seen.plus(SAME_REPORT)),
                 Optional.ofNullable(sql.instant(row, "paused_since"))
                         .map(since -> new ConsumerPause(channel, consumer, since, actor, reason)));
     }

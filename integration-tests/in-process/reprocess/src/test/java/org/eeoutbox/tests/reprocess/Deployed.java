@@ -21,6 +21,7 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.simulation.host.Application;
+import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.simulation.host.ProductionDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -118,15 +119,26 @@ abstract class Deployed {
         Node node = startNode();
         if (from != Source.CONNECTOR || onFailure.equals("park")) {
             eventually(() ->
-                    database.strings("SELECT consumer FROM outbox_consumer").size() == 3);
+                    database.strings("SELECT consumer FROM outbox_consumer").size() >= 3);
         }
         return node;
     }
 
     Node startNode() {
-        Node node = new Node(application, database.nodes.source(), source != Source.LOCAL);
+        return startNode(new Link());
+    }
+
+    Node startNode(Link link) {
+        Node node = new Node(application, database.nodes.source(), source != Source.LOCAL, link);
         nodes.add(node);
         return node;
+    }
+
+    /** Replaces the application by another release of it. */
+    Node redeploy(Source from, String onFailure) {
+        stopNodes();
+        application.close();
+        return deploy(from, onFailure);
     }
 
     void stopNodes() {

@@ -32,7 +32,7 @@ final class Node implements Host, AutoCloseable {
     static final int SHARDS = 2;
     static final String SOURCE = "/shop";
 
-    final Link link = new Link();
+    final Link link;
     final List<OutboxEvent> sentToBroker = new CopyOnWriteArrayList<>();
 
     private final AtomicInteger ticks = new AtomicInteger();
@@ -43,13 +43,21 @@ final class Node implements Host, AutoCloseable {
     private final org.eeoutbox.relay.node.Node node;
     private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
     private Subscriber<? super Message<?>> subscriber;
+    private volatile boolean beats = true;
 
-    Node(Application application, DataSource source, boolean subscribes) {
+    /** The link may be cut already. */
+    Node(Application application, DataSource source, boolean subscribes, Link link) {
+        this.link = link;
         this.application = application;
         this.source = source;
         plan = application.call(
                 () -> application.beans().select(ChannelExtension.class).get());
-        node = application.call(() -> org.eeoutbox.relay.node.Node.start(plan, application.beans(), this));
+        link.enter();
+        try {
+            node = application.call(() -> org.eeoutbox.relay.node.Node.start(plan, application.beans(), this));
+        } finally {
+            new Link().enter();
+        }
         if (subscribes) {
             node.delivery().orElseThrow().subscribe("orders", (org.reactivestreams.Publisher<Message<?>>)
                     this::subscribe);
@@ -82,8 +90,20 @@ final class Node implements Host, AutoCloseable {
     }
 
     private void tick() {
-        node.tick();
+        if (beats) {
+            node.tick();
+        }
         ticks.incrementAndGet();
+    }
+
+    /** From now on it learns of a pause only if a delivery asks for it. */
+    void stopHeartbeats() {
+        beats = false;
+        awaitHeartbeats(2);
+    }
+
+    void startHeartbeats() {
+        beats = true;
     }
 
     void awaitHeartbeats(int count) {
@@ -110,11 +130,11 @@ final class Node implements Host, AutoCloseable {
     /** The consumers' ack stands for the broker's, so that an event in the history has been consumed. */
     private CompletionStage<Void> send(OutboxEvent event) {
         sentToBroker.add(event);
-        subscribed.join(); // The relay starts first, and may find events at once.
         return receive(Envelope.of(event, SOURCE));
     }
 
     synchronized CompletableFuture<Void> receive(Envelope event) {
+        subscribed.join(); // The subscription begins on another thread.
         Received message = new Received(event, new CompletableFuture<>());
         subscriber.onNext(message);
         return message.acked();

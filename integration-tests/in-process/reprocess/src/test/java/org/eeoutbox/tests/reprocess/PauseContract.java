@@ -1,18 +1,30 @@
 package org.eeoutbox.tests.reprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What pausing one consumer does to the calls of two nodes, and to the consumers' tables. */
@@ -41,6 +53,40 @@ abstract class PauseContract extends Deployed {
         commit(IntStream.rangeClosed(from, to)
                 .mapToObj(n -> new Placed("42", n))
                 .toArray());
+    }
+
+    /** The events are due at once, one after the other. */
+    private void schedule(int from, int to) {
+        Instant due = Instant.now().minusSeconds(60);
+        commit(IntStream.rangeClosed(from, to)
+                .mapToObj(n -> placed(n)
+                        .unordered()
+                        .availableAt(due.plusMillis(n))
+                        .cancellable()
+                        .build())
+                .toArray());
+    }
+
+    /** Hands the node another service's events, and returns their acks. */
+    private static List<CompletableFuture<Void>> receive(Node node) {
+        return IntStream.rangeClosed(1, EVENTS)
+                .mapToObj(n -> new OutboxEvent(
+                        UUID.randomUUID(),
+                        placed(n).build(),
+                        OptionalLong.of(n),
+                        OptionalLong.of(n - 1),
+                        Instant.now(),
+                        0,
+                        n))
+                .map(event -> node.receive(Envelope.of(event, "/other")))
+                .toList();
+    }
+
+    private static OutboxMessage.Builder placed(int quantity) {
+        return OutboxMessage.about("order", "42")
+                .type("order.placed")
+                .channel("orders")
+                .json("{\"order\":\"42\",\"quantity\":" + quantity + "}");
     }
 
     private List<String> effectsOf(String consumer) throws SQLException {
@@ -139,13 +185,170 @@ abstract class PauseContract extends Deployed {
     }
 
     @Test
-    void aNodeWithoutARelayObeysAPause() {
+    void aNodeWithoutARelayObeysAPause() throws SQLException {
         Node node = deploy(Source.CONNECTOR, "retry");
-
         assertThat(pause("billing")).contains("The events stay in the broker");
-        resume("billing");
 
-        eventually(() -> !node.isPaused("billing"));
+        List<CompletableFuture<Void>> acks = receive(node);
+        node.awaitHeartbeats(20);
+        assertThat(database.strings("SELECT name FROM effect")).isEmpty();
+        assertThat(acks).noneMatch(CompletableFuture::isDone);
+
+        resume("billing");
+        awaitInOrder("billing");
+        eventually(() -> acks.stream().allMatch(CompletableFuture::isDone));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCAL, park", "LOCAL, retry", "CONNECTOR, park", "CONNECTOR, retry"})
+    void aNodeThatStartsDuringAnOutageObeysThePause(Source source, String onFailure) throws SQLException {
+        deploy(source, onFailure);
+        pause("billing");
+        stopNodes();
+        Link link = new Link();
+        link.setCut(true);
+        Node node = startNode(link);
+
+        endOutageWithEventsWaiting(node, source, onFailure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCAL, park", "CONNECTOR, retry"})
+    void aNodeThatWasCutOffObeysThePauseThatWasSetMeanwhile(Source source, String onFailure) throws SQLException {
+        Node node = deploy(source, onFailure);
+        node.link.setCut(true);
+        node.awaitHeartbeats(3);
+        assertThat(operations.pauseConsumer("orders", "billing", WHY).done()).isTrue();
+
+        endOutageWithEventsWaiting(node, source, onFailure);
+    }
+
+    /** A broker's messages are retried without a heartbeat, so none comes to help. */
+    private void endOutageWithEventsWaiting(Node node, Source source, String onFailure) throws SQLException {
+        if (source == Source.LOCAL) {
+            place(1, EVENTS);
+        } else {
+            receive(node);
+        }
+        node.awaitHeartbeats(10);
+        if (source == Source.CONNECTOR) {
+            node.stopHeartbeats();
+        }
+        node.link.setCut(false);
+
+        eventually(() -> node.isPaused("billing") || !Shop.SEEN.isEmpty());
+        if (onFailure.equals("park")) {
+            awaitInOrder("shipping");
+        }
+        assertThat(Shop.SEEN).isEmpty();
+
+        resume("billing");
+        node.startHeartbeats();
+        awaitInOrder("billing");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "CONNECTOR"})
+    void deliveryGoesOnWhileOnlyThePausesCannotBeRead(Source source) throws SQLException {
+        deploy(source, "retry");
+        stopNodes();
+        database.execute("ALTER TABLE outbox_subscription RENAME TO unreadable");
+        try {
+            Node node = startNode();
+            if (source == Source.LOCAL) {
+                place(1, EVENTS);
+            } else {
+                receive(node);
+            }
+            awaitInOrder("billing");
+        } finally {
+            database.execute("ALTER TABLE unreadable RENAME TO outbox_subscription");
+        }
+    }
+
+    /** The first call is slow, so that a later event would pass it if it could. So could one that comes due during that call. */
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LOOPBACK"})
+    void scheduledEventsKeepTheirOrderThroughAPause(Source source) throws SQLException {
+        deploy(source, "park");
+        pause("billing");
+        schedule(1, 5);
+        eventually(() -> effectsOf("shipping").size() == 5);
+        List<Integer> finished = new CopyOnWriteArrayList<>();
+        Semaphore firstCall = new Semaphore(0);
+        Shop.billing = event -> {
+            if (event.quantity() == 1) {
+                firstCall.acquireUninterruptibly();
+            }
+            finished.add(event.quantity());
+        };
+
+        try {
+            resume("billing");
+            eventually(firstCall::hasQueuedThreads);
+            schedule(6, 6);
+            eventually(() -> effectsOf("shipping").size() == 6);
+        } finally {
+            firstCall.release(EVENTS);
+        }
+
+        awaitDrained();
+        assertThat(finished).containsExactly(1, 2, 3, 4, 5, 6);
+        assertThat(effectsOf("billing")).hasSize(6);
+
+        schedule(7, 7);
+        eventually(() -> effectsOf("billing").size() == 7);
+        assertThat(find(EventState.PUBLISHED, "orders@billing")).hasSize(6);
+    }
+
+    @Test
+    void aScheduledEventThatFailsAfterAPauseBlocksNoOther() throws SQLException {
+        deploy(Source.LOCAL, "park");
+        pause("billing");
+        schedule(1, 5);
+        eventually(() -> effectsOf("shipping").size() == 5);
+        Shop.billing = event -> {
+            if (event.quantity() == 2) {
+                throw new IllegalStateException("The tax service rejects it.");
+            }
+        };
+
+        resume("billing");
+        eventually(() -> !find(EventState.QUARANTINED, "orders@billing").isEmpty());
+        schedule(6, 6);
+        place(7, 7);
+
+        awaitDrained();
+        assertThat(effectsOf("billing")).contains("billing 7");
+        assertThat(effectsOf("billing"))
+                .filteredOn(effect -> !effect.equals("billing 7"))
+                .containsExactly("billing 1", "billing 3", "billing 4", "billing 5", "billing 6");
+    }
+
+    @Test
+    void aReleaseWithoutThePausedConsumerWarnsAndIsShownToDeliver() throws SQLException {
+        deploy(Source.LOCAL, "retry", Shop.Crm.class);
+        pause("crm");
+        place(1, EVENTS);
+        assertThat(status("orders").state()).isEqualTo(ChannelStatus.State.PAUSED);
+
+        try (ConsumerWarnings warnings = new ConsumerWarnings()) {
+            Node node = redeploy(Source.LOCAL, "retry");
+            awaitInOrder("billing");
+            node.awaitHeartbeats(3);
+
+            assertThat(warnings.lines())
+                    .filteredOn(line -> line.startsWith("OUTBOX-372"))
+                    .singleElement(STRING)
+                    .startsWith("OUTBOX-372 The consumer 'crm' of channel 'orders' is paused")
+                    .contains("'billing'", "outboxctl resume orders --consumer crm");
+        }
+        eventually(() -> status("orders").state() == ChannelStatus.State.OK);
+        assertThat(status("orders").reason()).contains("without the paused consumer 'crm'");
+
+        pause("billing");
+        assertThat(status("orders").state()).isEqualTo(ChannelStatus.State.PAUSED);
+        assertThat(status("orders").reason()).startsWith("The consumer 'billing'");
     }
 
     @Test

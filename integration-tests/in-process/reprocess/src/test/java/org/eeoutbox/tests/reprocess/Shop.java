@@ -21,6 +21,8 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -53,9 +55,18 @@ public final class Shop {
         @Inject
         Event<Object> events;
 
+        @Inject
+        Outbox outbox;
+
         @Transactional
         void fire(List<?> all) {
-            all.forEach(events::fire);
+            for (Object each : all) {
+                if (each instanceof OutboxMessage message) {
+                    outbox.append(message);
+                } else {
+                    events.fire(each);
+                }
+            }
         }
     }
 
@@ -94,6 +105,16 @@ public final class Shop {
         void placed(Placed event) {
             mailer.accept(event);
             effect("mailer " + event.quantity());
+        }
+    }
+
+    /** Only in the release that a test deploys with it. */
+    @ApplicationScoped
+    static class Crm {
+        @Incoming("orders")
+        @Idempotent("crm")
+        void placed(Placed event) {
+            effect("crm " + event.quantity());
         }
     }
 

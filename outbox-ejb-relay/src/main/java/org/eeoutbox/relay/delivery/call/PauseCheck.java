@@ -1,0 +1,96 @@
+package org.eeoutbox.relay.delivery.call;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has one channel's deliveries read the pauses first, while an outage of the default store leaves them in doubt. Thread-safe.
+ *
+ * <p>That can block for as long as a connection attempt does. So it is left out for events that are being delivered without the default
+ * store: those of another store's tenants, and a broker's messages for consumers that use no database.
+ */
+public final class PauseCheck {
+
+    private final ConsumerChannel channel;
+    private final Routes routes;
+    private final boolean needsTables;
+
+    /** The stores whose events were delivered on this channel, and have met no outage since. */
+    private final Set<String> delivering = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable PauseReader reader;
+
+    PauseCheck(ConsumerChannel channel, Routes routes) {
+        this.channel = channel;
+        this.routes = routes;
+        this.needsTables =
+                channel.settings().parks() || channel.consumers().stream().allMatch(each -> each.isIdempotent());
+    }
+
+    /** Without a reader, as in the test kit, it checks nothing. */
+    public void use(PauseReader pauses) {
+        reader = pauses;
+    }
+
+    /** Whether the pauses have to be read before this event's next call. Does not block. */
+    public boolean isDue(Delivery event) {
+        PauseReader pauses = reader;
+        if (pauses == null || !pauses.isInDoubt()) {
+            return false;
+        }
+        Tables store = storeOf(event);
+        return store != null && (needsDefaultStore(event) || !delivering.contains(store.name()));
+    }
+
+    /**
+     * Reads the pauses if that is due. If the store is still unavailable, a delivery that needs it ends its run with that outage, and
+     * this returns false. Its call could otherwise be the one that finds the store back.
+     */
+    boolean admits(Delivery event) {
+        PauseReader pauses = reader;
+        if (pauses == null || !isDue(event) || pauses.catchUp() || !needsDefaultStore(event)) {
+            return true;
+        }
+        Exception cause = new OutboxStoreException("The database is unavailable, so no consumer was called.");
+        event.whole().withoutParking(new Verdict.Failure(Verdict.Kind.OUTAGE, channel.name(), cause));
+        return false;
+    }
+
+    /** Takes note of how a run has ended. */
+    void ran(Delivery event) {
+        Tables store = storeOf(event);
+        if (store == null) {
+            return;
+        }
+        if (event.metOutage()) {
+            delivering.remove(store.name());
+        } else if (event.isDelivered() && !delivering.contains(store.name())) {
+            delivering.add(store.name());
+        }
+    }
+
+    /** Null for a tenant whose store is not known yet. Its run finds that out, and calls nobody. */
+    private @Nullable Tables storeOf(Delivery event) {
+        LocalRow row = event.row();
+        if (row != null) {
+            return row.store();
+        }
+        return routes.hasSeveralStores() ? event.store() : routes.defaultStore();
+    }
+
+    /** With tenants, a broker's message may be the first that shows another store. */
+    private boolean needsDefaultStore(Delivery event) {
+        LocalRow row = event.row();
+        if (row != null) {
+            return row.store().is(routes.defaultStore());
+        }
+        Tables store = routes.hasTenants() ? event.store() : routes.defaultStore();
+        return needsTables && store != null && store.is(routes.defaultStore());
+    }
+}

@@ -1,0 +1,125 @@
+package org.eeoutbox.relay.delivery.call;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.delivery.route.Tables;
+
+/**
+ * Reads the operators' pauses from the default store, and knows whether an outage may have hidden one. Thread-safe.
+ *
+ * <p>The heartbeat alone would notice the end of an outage later than the deliveries that have waited for it. So while the pauses are in
+ * doubt, those {@linkplain #catchUp read them} first.
+ */
+public final class PauseReader {
+
+    private enum State {
+        CURRENT,
+        /** They have not been read since the start, or since the store has failed. */
+        IN_DOUBT,
+        /** The store answers, but its tables are missing, too old or not granted. Nothing waits for that. */
+        UNREADABLE
+    }
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
+
+    /** A server's pool logs each connection that it cannot open. */
+    private static final long AFTER_FAILURE_NANOS = Duration.ofSeconds(20).toNanos();
+
+    private final Tables store;
+    private final Consumer<Set<String>> apply;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile State state = State.IN_DOUBT;
+    private volatile Object lastOutage = new Object();
+    private boolean failing;
+    private long failingSince;
+    private long retryAt;
+
+    /** {@code apply} is given the own channels of the paused consumers, by one thread at a time. */
+    public PauseReader(Tables store, Consumer<Set<String>> apply) {
+        this.store = store;
+        this.apply = apply;
+    }
+
+    /** Reads them at a heartbeat, and returns whether it has. After a failure, the interval doubles. Blocks while the database does. */
+    public boolean refresh(long now) {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            if (failing && now - retryAt < 0) {
+                return false;
+            }
+            if (read()) {
+                return true;
+            }
+            failingSince = failing ? failingSince : now;
+            failing = true;
+            if (state == State.UNREADABLE) {
+                retryAt = now + AFTER_FAILURE_NANOS;
+            } else {
+                state = State.IN_DOUBT;
+                retryAt = now + Math.min(now - failingSince, AFTER_FAILURE_NANOS);
+            }
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The default store has failed for somebody else. */
+    public void doubt() {
+        state = State.IN_DOUBT;
+    }
+
+    boolean isInDoubt() {
+        return state == State.IN_DOUBT;
+    }
+
+    /** Reads them if they are in doubt. Returns false if the store is still unavailable. Threads that ask together share one attempt. */
+    public boolean catchUp() {
+        if (!isInDoubt()) {
+            return true;
+        }
+        Object outage = lastOutage;
+        lock.lock();
+        try {
+            if (isInDoubt() && outage.equals(lastOutage)) {
+                readOrFindCause();
+            }
+            return !isInDoubt();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The store may have come back between the first read and the probe. */
+    private void readOrFindCause() {
+        if (read() || !isInDoubt()) {
+            return;
+        }
+        if (!store.available().getAsBoolean()) {
+            lastOutage = new Object();
+        } else if (!read()) {
+            state = State.UNREADABLE;
+        }
+    }
+
+    private boolean read() {
+        Optional<Set<String>> paused;
+        try {
+            paused = store.parking().get().paused();
+        } catch (RuntimeException e) {
+            // An application may consume without any tables. An outage is reported by those who need them.
+            LOG.log(System.Logger.Level.DEBUG, "Could not read the consumers' pauses.", e);
+            return false;
+        }
+        paused.ifPresent(apply);
+        state = paused.isPresent() ? State.CURRENT : State.UNREADABLE;
+        failing &= paused.isEmpty();
+        return paused.isPresent();
+    }
+}
