@@ -6,7 +6,8 @@ enum Release {
     SECOND("b8c7fb19", 3),
     THIRD("b98b54c4", 4),
     FOURTH("281f6ca3", 5),
-    FIFTH("b5f81a92", 6);
+    FIFTH("b5f81a92", 6),
+    SIXTH("fa31292d", 7);
 
     final String commit;
     final int schemaVersion;

@@ -73,6 +73,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What an application wrote whose consumers failed or were paused. */
+    static ReleasedData ofPauses(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-pauses.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * stored. An aggregate's id names the state of its request. ReleasedRequestsTest in outbox-testing delivers them to consumers.
  */
 @NullMarked
-abstract class RequestUpgradeContract extends UpgradedTables {
+abstract class RequestUpgradeContract extends PauseUpgradeContract {
 
     private static final String BILLING = "orders@billing";
 

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 and 5. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 6. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 class UpgradePagesIT {
 
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../docs/upgrading");
-    private static final String NEWEST = "release-6.md";
+    private static final String NEWEST = "release-7.md";
     private static final Path JARS = Path.of("../../compatibility/jars");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
 
@@ -76,8 +76,21 @@ class UpgradePagesIT {
             assertThat(pages.map(page -> page.getFileName().toString()).sorted())
                     .endsWith(NEWEST);
         }
-        install("b5f81a92", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
+        install("fa31292d", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
         open(NEWEST);
+        UUID pending = shop.fire("1", "{}");
+
+        shop.drain();
+        run(OPERATOR);
+
+        assertThat(shop.published()).containsExactly(pending);
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    @Test
+    void everyBlockOfThePageOfRelease6Runs() throws IOException, SQLException {
+        install("b5f81a92", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
+        open("release-6.md");
         UUID pending = shop.fire("1", "{}");
 
         run(DBA);

@@ -56,6 +56,18 @@ class ContractsGuideTest {
     }
 
     @Test
+    void theFileThatRelease6WrotePasses() throws Exception {
+        Files.copy(Guide.CHECKOUT.resolve("compatibility/data/fa31292d/quickstart-contract.json"), contract());
+
+        shop().runTests();
+
+        assertThrown(
+                inFolder(PAGE.block("text", "'total' is gone")),
+                shop().edit("OrderPlaced", "total", "amount").edit("Invoice", "order.total()", "order.amount()")
+                        ::runTests);
+    }
+
+    @Test
     void aRenamedFieldFailsTheTest() throws Exception {
         assertThrown(inFolder(PAGE.block("text", "'total' is gone")), withRenamedTotal()::runTests);
     }

@@ -24,11 +24,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as each release compiled and configured them, with today's jars. */
 class ReleasedWarIT {
+    /** An example that a release has not changed is recorded only for the earlier one. */
+    private static final Map<String, String> UNCHANGED_SINCE =
+            Map.of("b5f81a92/billing", "281f6ca3", "fa31292d/orders", "b5f81a92");
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92"})
+    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92", "fa31292d"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
@@ -67,6 +71,7 @@ class ReleasedWarIT {
         }
     }
 
+    /** Release 6 has the classes and configuration of release 5. */
     @ParameterizedTest
     @ValueSource(strings = {"281f6ca3", "b5f81a92"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
@@ -95,8 +100,7 @@ class ReleasedWarIT {
     }
 
     private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
-        // The fifth release has not changed billing.
-        String recorded = release.equals("b5f81a92") && name.equals("billing") ? "281f6ca3" : release;
+        String recorded = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
         War war = War.copy(
                 GettingStarted.CHECKOUT.resolve("compatibility/apps/" + recorded + "/" + name + ".war"), directory);
         switch (release) {

@@ -25,4 +25,11 @@ class RollingUpgradeIT {
             super("b5f81a92", 6);
         }
     }
+
+    @Nested
+    class FromTheSixthRelease extends RollingUpgrade {
+        FromTheSixthRelease() {
+            super("fa31292d", 7);
+        }
+    }
 }

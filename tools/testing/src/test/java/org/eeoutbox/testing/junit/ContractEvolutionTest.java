@@ -31,6 +31,7 @@ class ContractEvolutionTest {
     private static final String CARTS = INCOMING + "connector=smallrye-kafka";
     private static final Path FILE = Path.of("src/test/resources/bills-contract.json");
     private static final Path OF_RELEASE_5 = Path.of("../../compatibility/data/b5f81a92/bills-contract.json");
+    private static final Path OF_RELEASE_6 = Path.of("../../compatibility/data/fa31292d/bills-contract.json");
     private static final Object BILL = new Released.Bill("1", "ann", 4200, Released.State.NEW);
     private static final Object CART = new Released.Cart(List.of(new Released.Line(1.5, Released.State.NEW)));
 
@@ -100,6 +101,15 @@ class ContractEvolutionTest {
 
             Object withoutCustomer = new Released.Bill("1", null, 4200, Released.State.NEW);
             assertThatThrownBy(() -> outbox.assertContract(OF_RELEASE_5, withoutCustomer, CART))
+                    .hasMessageContaining("'customer' is gone");
+        }
+
+        @Test
+        void passesWithTheFileThatRelease6Wrote(TestOutbox outbox) {
+            outbox.assertContract(OF_RELEASE_6, BILL, CART);
+
+            Object withoutCustomer = new Released.Bill("1", null, 4200, Released.State.NEW);
+            assertThatThrownBy(() -> outbox.assertContract(OF_RELEASE_6, withoutCustomer, CART))
                     .hasMessageContaining("'customer' is gone");
         }
     }

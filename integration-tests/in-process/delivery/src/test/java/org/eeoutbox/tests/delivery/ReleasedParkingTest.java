@@ -158,6 +158,15 @@ public class ReleasedParkingTest {
         }
     }
 
+    @Nested
+    @OutboxTest(config = {"released.commit=fa31292d", "released.schema=7"})
+    class OfTheSixthRelease {
+        @Test
+        void everyCopyTakesEffectOnceAndInOrder() {
+            deliverAll();
+        }
+    }
+
     @Test
     void everyCopyTakesEffectOnceAndInOrderAfterTheMigration() {
         deliverAll();

@@ -1,0 +1,1 @@
+../../b98b54c4/application/ApplicationRecorder.java
