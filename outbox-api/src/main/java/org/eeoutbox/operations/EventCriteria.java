@@ -89,7 +89,8 @@ public final class EventCriteria {
     }
 
     /**
-     * Lets the {@linkplain #channel(String) channel} also match the events that are parked for its consumers.
+     * Lets the {@linkplain #channel(String) channel} also match the events that are parked for its consumers. A name such as
+     * {@code orders@billing} still matches only that consumer's.
      *
      * @return wider criteria, if they have a channel
      */

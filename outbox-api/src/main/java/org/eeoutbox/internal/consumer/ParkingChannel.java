@@ -45,18 +45,6 @@ public record ParkingChannel(String channel, String consumer) {
     }
 
     /**
-     * Finds out where the events were parked from.
-     *
-     * @param incoming a channel's whole name
-     * @return whether they were received on it
-     */
-    public boolean isOf(String incoming) {
-        return parse(Parking.channel(incoming, consumer))
-                .filter(other -> other.channel.equals(channel))
-                .isPresent();
-    }
-
-    /**
      * Finds out whose parked events a channel holds.
      *
      * @param name of any channel
@@ -66,12 +54,29 @@ public record ParkingChannel(String channel, String consumer) {
      */
     public static boolean holds(String name, Optional<String> incoming, Optional<String> consumer) {
         ParkingChannel parts = parse(name).orElse(null);
-        if (parts == null || !incoming.map(parts::isOf).orElse(true)) {
+        if (parts == null) {
             return false;
         }
-        return consumer.map(whole ->
-                        Parking.channel(incoming.orElse(parts.channel), whole).equals(name))
-                .orElse(true);
+        if (consumer.isPresent()) {
+            return Parking.channel(incoming.orElse(parts.channel), consumer.get())
+                    .equals(name);
+        }
+        return incoming.isEmpty() || isOf(name, incoming.get());
+    }
+
+    /**
+     * Finds out where a channel's events were parked from. No events are parked from {@code orders@billing}, so that name never
+     * leads to another consumer's.
+     *
+     * @param name of any channel
+     * @param incoming a channel's whole name
+     * @return whether it holds parked events that were received on that channel
+     */
+    public static boolean isOf(String name, String incoming) {
+        String prefix = incoming + Parking.SEPARATOR;
+        Matcher shortened = SHORTENED.matcher(name);
+        return name.startsWith(prefix)
+                || (shortened.matches() && parse(incoming).isEmpty() && prefix.startsWith(shortened.group(1)));
     }
 
     /**

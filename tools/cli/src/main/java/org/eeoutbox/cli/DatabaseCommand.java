@@ -134,9 +134,8 @@ abstract class DatabaseCommand extends BaseCommand {
     /** The consumers that park a channel's events. */
     private static List<String> parkedFor(String channel, List<String> known) {
         return known.stream()
-                .filter(name -> !name.equals(channel))
+                .filter(name -> ParkingChannel.isOf(name, channel))
                 .flatMap(name -> ParkingChannel.parse(name).stream())
-                .filter(parts -> parts.isOf(channel))
                 .map(ParkingChannel::consumer)
                 .toList();
     }

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.change;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -69,8 +70,9 @@ public final class Replay {
                 || criteria.id().isPresent()) {
             return query;
         }
-        List<String> channels =
-                operator.run("list the channels", session -> session.copies().channels());
+        List<String> channels = new ArrayList<>(
+                operator.run("list the channels", session -> session.copies().channels()));
+        criteria.channel().ifPresent(channels::remove);
         return channels.isEmpty()
                 ? query
                 : query.and("e.channel NOT IN (" + Sql.repeat("?", channels.size()) + ")", channels.toArray());

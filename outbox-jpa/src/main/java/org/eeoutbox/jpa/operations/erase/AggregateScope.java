@@ -128,7 +128,7 @@ final class AggregateScope implements Scope {
             }
             AggregateRows rows =
                     new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()), id.plain());
-            if (ParkingChannel.parse(name).orElseThrow().isOf(aggregate.channel())) {
+            if (ParkingChannel.isOf(name, aggregate.channel())) {
                 channels.add(rows);
             } else if (count(rows, AggregateRows.COUNTER) > 0
                     || !steps.run(session -> rows.shards(session.sql())).isEmpty()) {
