@@ -68,6 +68,21 @@ public interface OutboxInspection {
     }
 
     /**
+     * Names the consumers that an operation on some events would affect. Call it before a bulk operation, whose result only counts.
+     *
+     * <pre>{@code
+     * EventCriteria failed = EventCriteria.in(EventState.QUARANTINED).consumer("billing");
+     * inspection.affectedConsumers(failed).forEach(each -> System.out.println(each.explanation()));
+     * }</pre>
+     *
+     * @param criteria which events; all that match are read
+     * @return one entry for each channel that has such events, sorted by channel; by default none
+     */
+    default List<AffectedConsumers> affectedConsumers(EventCriteria criteria) {
+        return List.of();
+    }
+
+    /**
      * Groups all quarantined events by channel, event type and error kind.
      *
      * @return the 100 largest groups, largest first

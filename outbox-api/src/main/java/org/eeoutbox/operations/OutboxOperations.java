@@ -151,7 +151,8 @@ public interface OutboxOperations {
     /**
      * Deletes an event that was given up, the first pending one of its aggregate, or a waiting one that is unordered or
      * replayed: it will never be sent, though a broker may have it from before. If its aggregate stands at it, the events
-     * behind it leave, and the first of them names the sequence before the deleted one as its predecessor.
+     * behind it leave, and the first of them names the sequence before the deleted one as its predecessor. Unless the event is
+     * parked, all consumers of its channel lose it. The explanation names them, or says that they are unknown.
      *
      * @param id the event
      * @param intent why
@@ -170,7 +171,8 @@ public interface OutboxOperations {
     Outcome release(AggregateKey aggregate, Intent intent);
 
     /**
-     * Lets an aggregate go on without the event that it stands at, which goes to quarantine or stays there.
+     * Lets an aggregate go on without the event that it stands at, which goes to quarantine or stays there. Unless the event is
+     * parked, that applies to all consumers of its channel. The explanation names them, or says that they are unknown.
      *
      * @param aggregate which
      * @param event at which it stands, so that nobody skips the next one that another operator has not seen yet
@@ -191,6 +193,7 @@ public interface OutboxOperations {
 
     /**
      * {@linkplain #discard(UUID, Intent) Discards} many events that were given up, in transactions of at most 100.
+     * {@link OutboxInspection#affectedConsumers} names the consumers that lose them.
      *
      * @param criteria which ones; in quarantine
      * @param intent why

@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.operations.Access.Subject;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.EventRow;
@@ -28,6 +29,7 @@ import org.eeoutbox.jpa.operations.view.OverviewQuery;
 import org.eeoutbox.jpa.operations.view.Summaries;
 import org.eeoutbox.jpa.operations.view.TimelineQuery;
 import org.eeoutbox.jpa.operations.view.Views;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
@@ -108,6 +110,16 @@ public class GuardedInspection implements OutboxInspection {
     @Override
     public Map<String, List<String>> consumersByChannel() {
         return access().run(VIEWER, Subject.NONE, Summaries::consumersByChannel);
+    }
+
+    @Override
+    public List<AffectedConsumers> affectedConsumers(EventCriteria criteria) {
+        return access().run(VIEWER, Subject.of(criteria), operator -> {
+            ChannelConsumers consumers = operator.run("list the registered consumers", ChannelConsumers::read);
+            return EventQuery.of(criteria).channels(operator).stream()
+                    .map(consumers::of)
+                    .toList();
+        });
     }
 
     @Override

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.operations.Access.Subject;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.AggregateActions;
 import org.eeoutbox.jpa.operations.change.Bulk;
+import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.change.ConsumerActions;
 import org.eeoutbox.jpa.operations.change.EventActions;
 import org.eeoutbox.jpa.operations.change.Replay;
@@ -23,6 +23,7 @@ import org.eeoutbox.jpa.operations.change.Reprocess;
 import org.eeoutbox.jpa.operations.change.StoreActions;
 import org.eeoutbox.jpa.operations.erase.Eraser;
 import org.eeoutbox.jpa.operations.erase.EventEraser;
+import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.store.state.DiagnosisColumns;
@@ -137,42 +138,48 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public BulkOutcome republish(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        Bulk.Action republish =
+                (session, row, consumers) -> consumers.explainChange(EventActions.republish(session, row));
         return access().change(
                         Subject.of(criteria),
-                        operator -> new Bulk(operator, intent, "republish", EventActions::republish)
-                                .run(criteria, progress));
+                        operator -> new Bulk(operator, intent, "republish", republish).run(criteria, progress));
     }
 
     @Override
     public Outcome discard(UUID id, Intent intent) {
         return access().change(Subject.NONE, operator -> {
-            // In a transaction of its own, so that a user who may not read the inbox can still discard.
-            List<String> processedBy = EventSearch.processedBy(operator, id);
-            return Audit.decide(
-                    operator,
-                    "discard",
-                    "event " + id,
-                    intent,
-                    session -> EventActions.discard(session, id, processedBy));
+            Session.Work<Decision> work =
+                    namingLoss(operator, id, "deleted", session -> EventActions.discard(session, id));
+            return Audit.decide(operator, "discard", "event " + id, intent, work);
         });
     }
 
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        Bulk.Action discard = (session, row, consumers) ->
+                consumers.explainLoss(EventActions.discard(session, row), "deleted", List.of());
         return access().change(
                         Subject.of(criteria),
-                        operator ->
-                                new Bulk(operator, intent, "discard", EventActions::discard).run(criteria, progress));
+                        operator -> new Bulk(operator, intent, "discard", discard).run(criteria, progress));
     }
 
     @Override
     public Outcome release(AggregateKey aggregate, Intent intent) {
-        return changeAggregate("release", aggregate, intent, key -> session -> AggregateActions.release(session, key));
+        return access().change(Subject.of(aggregate), operator -> {
+            AggregateKey key = operator.stored(aggregate);
+            Session.Work<Decision> work = namingConsumers(session -> AggregateActions.release(session, key));
+            return Audit.decide(operator, "release", key.toString(), intent, work);
+        });
     }
 
     @Override
     public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
-        return changeAggregate("skip", aggregate, intent, key -> session -> AggregateActions.skip(session, key, event));
+        return access().change(Subject.of(aggregate), operator -> {
+            AggregateKey key = operator.stored(aggregate);
+            Session.Work<Decision> work =
+                    namingLoss(operator, event, "skipped", session -> AggregateActions.skip(session, key, event));
+            return Audit.decide(operator, "skip", key.toString(), intent, work);
+        });
     }
 
     @Override
@@ -236,14 +243,25 @@ public class GuardedOperations implements OutboxOperations {
     }
 
     private Outcome changeEvent(String action, UUID id, Intent intent, Session.Work<Decision> work) {
-        return access().change(Subject.NONE, operator -> Audit.decide(operator, action, "event " + id, intent, work));
+        return access().change(
+                        Subject.NONE,
+                        operator -> Audit.decide(operator, action, "event " + id, intent, namingConsumers(work)));
     }
 
-    private Outcome changeAggregate(
-            String action, AggregateKey aggregate, Intent intent, Function<AggregateKey, Session.Work<Decision>> work) {
-        return access().change(Subject.of(aggregate), operator -> {
-            AggregateKey key = operator.stored(aggregate);
-            return Audit.decide(operator, action, key.toString(), intent, work.apply(key));
-        });
+    private static Session.Work<Decision> namingConsumers(Session.Work<Decision> work) {
+        return session -> {
+            Decision decision = work.in(session);
+            return ChannelConsumers.read(session).explainChange(decision);
+        };
+    }
+
+    private static Session.Work<Decision> namingLoss(
+            Operator operator, UUID event, String participle, Session.Work<Decision> work) {
+        // In a transaction of its own, so that a user who may not read the inbox can still discard or skip.
+        List<String> processedBy = EventSearch.processedBy(operator, event);
+        return session -> {
+            Decision decision = work.in(session);
+            return ChannelConsumers.read(session).explainLoss(decision, participle, processedBy);
+        };
     }
 }

@@ -270,7 +270,8 @@ abstract class AggregateViewContract {
         assertOnlyOneIsDiscarded(discarded);
         assertThat(inspection.audit(Optional.empty(), 50, Optional.empty()).items())
                 .extracting(entry -> entry.detail().orElseThrow())
-                .contains("Event " + discarded + " of type placed with sequence 1 is deleted and will not be sent.")
+                .contains("Event " + discarded + " of type placed with sequence 1 is deleted and will not be sent."
+                        + " It is deleted for all consumers of the channel, which are unknown.")
                 .anyMatch(detail -> detail.startsWith("Nothing was done. "));
     }
 

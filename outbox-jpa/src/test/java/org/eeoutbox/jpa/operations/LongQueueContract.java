@@ -92,7 +92,9 @@ abstract class LongQueueContract {
         UUID seventh = failThird(Optional.empty(), true);
         assertThat(step(20)).isZero();
 
-        assertThat(operations.skip(A, seventh, WHY.asDryRun()).explanation()).endsWith("unblocked: at least 1001.");
+        assertThat(operations.skip(A, seventh, WHY.asDryRun()).explanation())
+                .endsWith(
+                        "unblocked: at least 1001. It is skipped for all consumers of the channel, which are unknown.");
         assertThat(step(20)).isZero();
         operations.skip(A, seventh, WHY);
         failThird(Optional.empty(), false);
@@ -143,7 +145,8 @@ abstract class LongQueueContract {
     void largePayloadsMakeAShortQueueLong() throws SQLException {
         Event poison = queue("a", 11);
         tables.update("UPDATE outbox_waiting SET payload = ?", (Object) new byte[900_000]);
-        assertThat(operations.discard(poison.id(), WHY).explanation()).endsWith("unblocked: 10.");
+        assertThat(operations.discard(poison.id(), WHY).explanation())
+                .endsWith("unblocked: 10. It is deleted for all consumers of the channel, which are unknown.");
         assertThat(count("outbox_event")).isZero();
         assertThat(step(20)).isEqualTo(3);
         drain();

@@ -215,8 +215,9 @@ abstract class OperationsContract {
 
         assertThat(outcome.done()).isTrue();
         assertThat(outcome.explanation())
-                .isEqualTo("Event " + event.id() + " of type order.placed with sequence 3 is deleted and will not be"
-                        + " sent; events unblocked: 1.");
+                .isEqualTo(
+                        "Event " + event.id() + " of type order.placed with sequence 3 is deleted and will not be"
+                                + " sent; events unblocked: 1. It is deleted for all consumers of the channel, which are unknown.");
         assertThat(tables.rows("SELECT id, position FROM outbox_event")).containsExactly(next.id() + " 2");
         assertThat(tables.rows("SELECT id FROM outbox_waiting"))
                 .containsExactly(other.id().toString());
@@ -230,7 +231,8 @@ abstract class OperationsContract {
         Event retried = tables.retry(Event.of("a", 8), LATER, 1);
         tables.block(retried, 7, true);
         tables.blocked(Event.of("a", 9));
-        assertThat(operations.discard(event.id(), WHY).explanation()).endsWith("will not be sent.");
+        assertThat(operations.discard(event.id(), WHY).explanation())
+                .endsWith("will not be sent. It is deleted for all consumers of the channel, which are unknown.");
         assertThat(leftOut()).isEmpty();
         assertThat(waiting()).hasSize(2);
         for (int i = 0; i < 2; i++) {

@@ -46,7 +46,8 @@ abstract class PendingContract extends OperationsContract {
         Event first = tables.pending(Event.of("a", 1));
         Event second = tables.pending(Event.of("a", 2));
         tables.pending(Event.of("a", 3));
-        assertThat(operations.discard(first.id(), WHY).explanation()).endsWith("will not be sent.");
+        assertThat(operations.discard(first.id(), WHY).explanation())
+                .endsWith("will not be sent. It is deleted for all consumers of the channel, which are unknown.");
         assertThat(operations.discard(second.id(), WHY).done()).isTrue();
 
         assertThat(tables.rows("SELECT COUNT(*) FROM outbox_quarantine")).containsExactly("0");

@@ -55,6 +55,7 @@ class RolesTest {
             "consumers",
             "pausedConsumers",
             "consumersByChannel",
+            "affectedConsumers",
             "audit");
 
     private static final Map<Class<?>, Object> ARGUMENTS = Map.ofEntries(

@@ -3,6 +3,7 @@ package org.eeoutbox.cli;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
@@ -55,8 +56,8 @@ abstract class ChangeCommand extends DatabaseCommand {
         return outcomes.stream().allMatch(Outcome::done) ? 0 : Outboxctl.NOT_DONE;
     }
 
-    final int report(Report report, BulkOutcome outcome) {
-        report.bulk(outcome, dryRun);
+    final int report(Report report, BulkOutcome outcome, List<AffectedConsumers> affected) {
+        report.bulk(outcome, affected, dryRun);
         return outcome.done() > 0 && outcome.done() == outcome.matched() ? 0 : Outboxctl.NOT_DONE;
     }
 

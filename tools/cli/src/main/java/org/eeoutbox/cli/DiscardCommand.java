@@ -29,9 +29,6 @@ final class DiscardCommand extends QuarantineCommand {
     @Override
     BulkOutcome many(
             OutboxOperations operations, EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        if (criteria().consumer().isPresent()) {
-            tell("outboxctl: a matching event that is not parked is deleted for all consumers of its channel.");
-        }
         return operations.discard(criteria, intent, progress);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
@@ -71,14 +72,21 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void bulk(BulkOutcome outcome, boolean dryRun) {
+    public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         JsonObjectBuilder passedOver = Json.createObjectBuilder();
         outcome.passedOver().forEach(passedOver::add);
+        JsonArrayBuilder channels = Json.createArrayBuilder();
+        affected.forEach(each -> channels.add(Json.createObjectBuilder()
+                .add("channel", each.channel())
+                .add("consumers", Json.createArrayBuilder(each.consumers()))
+                .add("complete", each.complete())
+                .add("explanation", each.explanation())));
         print(Json.createObjectBuilder()
                 .add("dryRun", dryRun)
                 .add("matched", outcome.matched())
                 .add("done", outcome.done())
-                .add("passedOver", passedOver));
+                .add("passedOver", passedOver)
+                .add("affected", channels));
     }
 
     private static JsonObjectBuilder listed(ListedEvent event) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -64,7 +65,10 @@ abstract class QuarantineCommand extends ChangeCommand {
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
         if (isBulk()) {
-            return report(report, many(operations, criteria.in(EventState.QUARANTINED), intent, this::progress));
+            EventCriteria selected = criteria.in(EventState.QUARANTINED);
+            List<AffectedConsumers> affected = inspection().affectedConsumers(selected);
+            affected.forEach(each -> tell("outboxctl: " + Texts.cell(each.explanation(), Integer.MAX_VALUE)));
+            return report(report, many(operations, selected, intent, this::progress), affected);
         }
         List<UUID> rows = ids.stream()
                 .map(id -> ConsumerOption.row(finder(operations), id, criteria.consumer()))

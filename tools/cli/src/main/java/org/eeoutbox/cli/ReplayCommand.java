@@ -1,5 +1,6 @@
 package org.eeoutbox.cli;
 
+import java.util.List;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -37,6 +38,6 @@ final class ReplayCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, operations.replay(criteria.in(EventState.PUBLISHED), intent, this::progress));
+        return report(report, operations.replay(criteria.in(EventState.PUBLISHED), intent, this::progress), List.of());
     }
 }

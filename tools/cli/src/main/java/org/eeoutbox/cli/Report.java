@@ -3,6 +3,7 @@ package org.eeoutbox.cli;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.ListedEvent;
@@ -18,5 +19,6 @@ interface Report {
 
     void outcomes(List<Outcome> outcomes, boolean dryRun);
 
-    void bulk(BulkOutcome outcome, boolean dryRun);
+    /** The command has explained {@code affected} on standard error before it began, so only JSON repeats it. */
+    void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun);
 }

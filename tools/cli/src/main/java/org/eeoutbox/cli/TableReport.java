@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventContent;
@@ -187,7 +188,7 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void bulk(BulkOutcome outcome, boolean dryRun) {
+    public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         out.println((dryRun ? "Would be done: " : "Done: ") + outcome.done() + " of " + outcome.matched() + " events.");
         outcome.passedOver().forEach((reason, count) -> out.println("Passed over: " + count + " (" + reason + ")."));
     }

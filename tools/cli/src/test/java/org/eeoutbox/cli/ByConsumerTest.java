@@ -211,7 +211,8 @@ class ByConsumerTest {
 
         assertThat(change("discard " + COPY + " --consumer billing --dry-run"))
                 .contains("deleted for all consumers of the channel: 'billing', 'shipping'.");
-        assertThat(run("discard --consumer billing --dry-run --reason r").err()).contains("deleted for all consumers");
+        assertThat(run("discard --consumer billing --dry-run --reason r").err())
+                .contains("all consumers of the channel 'orders': 'billing', 'shipping'.");
     }
 
     @Test

@@ -217,7 +217,8 @@ class InspectTest {
                         .out())
                 .contains("with sequence 1 is deleted and will not be sent.")
                 .contains("It has already been processed by 'mailer', and that is not undone.")
-                .doesNotContain("shipping");
+                .contains("It is deleted for all consumers of the channel: 'shipping'.")
+                .containsOnlyOnce("shipping");
         assertThat(sql.strings("SELECT id FROM outbox_quarantine")).containsExactly(COPY.toString());
     }
 

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ListedEvent;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
@@ -21,6 +23,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         describe(in);
         stampForms();
         lookUpEvent(in);
+        nameConsumers(in);
         html.finish(200, "action");
     }
 
@@ -119,6 +122,17 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
                     Selection.of(backend.operations, in).events().stream()
                             .map(new Queries(backend).finder()::listed)
                             .toList());
+        }
+    }
+
+    /** These actions have no dry run on their pages, so the form is their preview. */
+    private void nameConsumers(Parameters in) {
+        if (action == Action.DISCARD || action == Action.SKIP || action == Action.REPUBLISH) {
+            List<EventInfo> unpublished = backend.operations.show(in.id()).stream()
+                    .map(EventDetails::event)
+                    .filter(event -> event.state() != EventState.PUBLISHED)
+                    .toList();
+            html.put("affected", new Actions(backend).affectedBy(unpublished));
         }
     }
 

@@ -3,13 +3,17 @@ package org.eeoutbox.console;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -18,9 +22,15 @@ import org.eeoutbox.operations.Outcome;
 /** Runs actions. Even long ones stay on the request's thread, where the container knows the caller and the roles. */
 record Actions(Backend backend) {
 
-    record Progress(boolean finished, long matched, long done, Map<String, Long> passedOver) {
+    /** {@code affected} is filled in the last step of a republish or a discard. */
+    record Progress(
+            boolean finished, long matched, long done, Map<String, Long> passedOver, List<AffectedConsumers> affected) {
         static Progress of(boolean finished, BulkOutcome outcome) {
-            return new Progress(finished, outcome.matched(), outcome.done(), outcome.passedOver());
+            return new Progress(finished, outcome.matched(), outcome.done(), outcome.passedOver(), List.of());
+        }
+
+        Progress affecting(List<AffectedConsumers> consumers) {
+            return new Progress(finished, matched, done, passedOver, consumers);
         }
     }
 
@@ -44,16 +54,38 @@ record Actions(Backend backend) {
             case RESUME -> operations.resume(in.required("channel"), intent);
             case PAUSE_CONSUMER -> operations.pauseConsumer(in.required("channel"), in.required("consumer"), intent);
             case RESUME_CONSUMER -> operations.resumeConsumer(in.required("channel"), in.required("consumer"), intent);
-            case REPUBLISH_ALL -> Progress.of(true, operations.republish(quarantined(in), intent, progress));
-            case DISCARD_ALL -> Progress.of(true, operations.discard(quarantined(in), intent, progress));
-            case REPUBLISH_SELECTED -> Selection.of(operations, in).apply(id -> operations.republish(id, intent));
-            case DISCARD_SELECTED -> Selection.of(operations, in).apply(id -> operations.discard(id, intent));
+            case REPUBLISH_ALL -> changeAll(in, criteria -> operations.republish(criteria, intent, progress));
+            case DISCARD_ALL -> changeAll(in, criteria -> operations.discard(criteria, intent, progress));
+            case REPUBLISH_SELECTED -> changeSelected(in, id -> operations.republish(id, intent));
+            case DISCARD_SELECTED -> changeSelected(in, id -> operations.discard(id, intent));
             case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
             case REPROCESS -> operations.reprocess(in.id(), in.required("consumer"), intent);
             case ERASE -> erase(in, intent);
             case ERASE_EVENT -> operations.erase(in.id(), intent);
             case RESTART_SEQUENCES -> operations.restartSequences(intent);
         };
+    }
+
+    private Progress changeAll(Parameters in, Function<EventCriteria, BulkOutcome> operation) {
+        EventCriteria criteria = quarantined(in);
+        List<AffectedConsumers> affected = backend.inspection.affectedConsumers(criteria);
+        return Progress.of(true, operation.apply(criteria)).affecting(affected);
+    }
+
+    private Progress changeSelected(Parameters in, Function<UUID, Outcome> operation) {
+        Selection selection = Selection.of(backend.operations, in);
+        List<AffectedConsumers> affected = affectedBy(selection.events());
+        return selection.apply(operation).affecting(affected);
+    }
+
+    /** The consumers that a change of these events affects. One event stands for all of its channel. */
+    List<AffectedConsumers> affectedBy(List<EventInfo> events) {
+        Map<String, EventInfo> byChannel = new TreeMap<>();
+        events.forEach(event -> byChannel.putIfAbsent(event.aggregate().channel(), event));
+        return byChannel.values().stream()
+                .map(event -> EventCriteria.in(event.state()).id(event.id()))
+                .flatMap(criteria -> backend.inspection.affectedConsumers(criteria).stream())
+                .toList();
     }
 
     private static EventCriteria quarantined(Parameters in) {

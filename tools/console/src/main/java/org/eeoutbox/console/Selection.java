@@ -55,6 +55,6 @@ record Selection(int size, List<EventInfo> events) {
                 passedOver.merge(outcome.explanation(), 1L, Long::sum);
             }
         }
-        return new Progress(true, size, done, passedOver);
+        return new Progress(true, size, done, passedOver, List.of());
     }
 }

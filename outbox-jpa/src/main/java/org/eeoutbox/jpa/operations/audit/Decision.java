@@ -48,6 +48,11 @@ public record Decision(
         return new Decision(/* done= */ false, explanation, aggregate, eventId);
     }
 
+    public Decision followedBy(String sentence) {
+        return new Decision(
+                done, explanation + " " + sentence, aggregate, eventId, skipped, originId, discarded, request);
+    }
+
     public Decision skipping(Optional<SkippedCopy> copy) {
         return new Decision(done, explanation, aggregate, eventId, copy, originId, discarded, request);
     }

@@ -34,7 +34,7 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
 
     /** What is done with each event, under its shard's lock. */
     public interface Action {
-        Decision decide(Session session, EventRow row) throws SQLException;
+        Decision decide(Session session, EventRow row, ChannelConsumers consumers) throws SQLException;
     }
 
     public BulkOutcome run(EventCriteria criteria, Consumer<BulkOutcome> progress) {
@@ -68,13 +68,14 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
 
     /** Leaves out an event that was repaired or quarantined again since it was listed, because its cause may be another one now. */
     private int apply(Session session, List<EventRow> rows) throws SQLException {
+        ChannelConsumers consumers = ChannelConsumers.read(session);
         int done = 0;
         for (EventRow listed : rows) {
             EventRow row = EventActions.locked(session, listed.id());
             if (row != null
                     && EventActions.isQuarantined(row.info())
                     && row.info().since().equals(listed.info().since())) {
-                Audit.writeWithOrigin(session, name, intent, action.decide(session, row));
+                Audit.writeWithOrigin(session, name, intent, action.decide(session, row, consumers));
                 done++;
             }
         }

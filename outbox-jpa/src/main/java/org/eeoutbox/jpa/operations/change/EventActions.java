@@ -54,42 +54,17 @@ public final class EventActions {
         return Decision.done(row, retried + (blocks ? ", followed by its successors." : "."));
     }
 
-    /**
-     * Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another.
-     *
-     * @param processedBy the consumers that are known to have processed it
-     */
-    public static Decision discard(Session session, UUID id, List<String> processedBy) throws SQLException {
+    /** Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another. */
+    public static Decision discard(Session session, UUID id) throws SQLException {
         EventRow row = withdrawn(session, id, Optional.empty());
         if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
-            return discard(session, row, whoLosesIt(session, row, processedBy));
+            return discard(session, row);
         }
         return rejected(session, id, row);
     }
 
-    /** An event's error names one consumer, but unless it is parked, all share its row. */
-    private static String whoLosesIt(Session session, EventRow row, List<String> processedBy) throws SQLException {
-        List<String> sharing = session.subscriptions().stream()
-                .filter(each -> each.running() && each.subscription().local())
-                .filter(each ->
-                        each.subscription().channel().equals(row.aggregate().channel()))
-                .map(each -> each.subscription().consumer())
-                .toList();
-        return (sharing.size() < 2
-                        ? ""
-                        : " It is deleted for all consumers of the channel: '" + String.join("', '", sharing) + "'.")
-                + (processedBy.isEmpty()
-                        ? ""
-                        : " It has already been processed by '" + String.join("', '", processedBy)
-                                + "', and that is not undone.");
-    }
-
     /** The caller holds the lock. */
     public static Decision discard(Session session, EventRow row) throws SQLException {
-        return discard(session, row, "");
-    }
-
-    private static Decision discard(Session session, EventRow row, String unlessParked) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
         Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
@@ -107,8 +82,6 @@ public final class EventActions {
             explanation +=
                     " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
                             + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
-        } else {
-            explanation += unlessParked;
         }
         return Decision.done(row, explanation).skipping(copy).withOrigin(origin).discarding(event);
     }

@@ -63,6 +63,16 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         }
     }
 
+    /** The channels that have such events, sorted. */
+    public List<String> channels(Operator operator) {
+        StateTable table = StateTable.of(criteria.state());
+        Fragment select = Fragment.of("SELECT DISTINCT e.channel FROM " + table.tableName() + " e");
+        return operator.run("find the events' channels", session -> {
+            Fragment whole = condition.and(byConsumer(session, recordsConsumer(session, table)));
+            return session.sql().strings(select.where(whole)).stream().sorted().toList();
+        });
+    }
+
     private List<EventRow> read(Operator operator, int limit) {
         return readListed(operator, limit).stream().map(Map.Entry::getKey).toList();
     }
@@ -71,13 +81,17 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
         StateTable table = StateTable.of(criteria.state());
         return operator.run(criteria.isScheduled() ? "find scheduled events" : "find events", session -> {
-            boolean withConsumer = table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
+            boolean withConsumer = recordsConsumer(session, table);
             Fragment whole = condition.and(byConsumer(session, withConsumer));
             return HistoryLookUp.runIf(
                     isHistory() && byKey,
                     session.sql(),
                     sql -> session.events().listed(table, whole, order(), limit, withConsumer));
         });
+    }
+
+    private static boolean recordsConsumer(Session session, StateTable table) throws SQLException {
+        return table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
     }
 
     /** The part of the criteria that depends on which channels hold parked events. */
