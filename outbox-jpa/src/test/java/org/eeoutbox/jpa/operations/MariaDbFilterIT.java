@@ -1,0 +1,29 @@
+package org.eeoutbox.jpa.operations;
+
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.MariaDbServer;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+
+@NullMarked
+class MariaDbFilterIT extends FilterContract {
+
+    @AutoClose
+    private static final MariaDbServer SERVER = MariaDbServer.start();
+
+    @BeforeAll
+    static void install() {
+        SERVER.install();
+    }
+
+    @Override
+    DataSource owner() {
+        return SERVER.owner();
+    }
+
+    @Override
+    DataSource operator() {
+        return SERVER.as("outbox_operator", "outbox_eraser");
+    }
+}
