@@ -131,9 +131,21 @@ final class PayloadDecoder {
             return event;
         }
         return UnlabelledCloudEvent.in(payload)
-                .filter(found -> !found.isTakenWholeBy(renames.propertiesOf(type)))
+                .filter(found -> !takesEnvelope(type, found, event.metadata()))
                 .map(found -> new Envelope(event.metadata(), found.data()))
                 .orElse(event);
+    }
+
+    private boolean takesEnvelope(Type type, UnlabelledCloudEvent found, EventMetadata event) {
+        List<String> properties = renames.propertiesOf(type);
+        if (found.isTakenWholeBy(properties)) {
+            return true;
+        }
+        // Data that is yet to be upcast need not have any of the class's names.
+        String eventType = event.attribute("type").orElse("");
+        boolean mayBeUpcast =
+                upcasters.keySet().stream().anyMatch(step -> step.type().equals(eventType));
+        return !mayBeUpcast && found.suitsBetterThanItsData(properties, data -> renames.ignoredBy(type, data));
     }
 
     boolean isGenerated(Type type) {

@@ -116,6 +116,15 @@ final class RenameWatch {
                         .toList());
     }
 
+    /** The names in a JSON object that a class does not read, under any alias. Empty if that is unknown. */
+    Set<String> ignoredBy(Type target, byte[] payload) {
+        // A nested object of the same class cannot be told from the outer one.
+        List<UnmatchedProperties> own = compare(payload, target).stream()
+                .filter(object -> object.owner() == ConsumerMethod.raw(target))
+                .toList();
+        return own.size() == 1 ? Set.copyOf(own.get(0).unknown()) : Set.of();
+    }
+
     /** Takes a payload that has been read successfully. Never fails its delivery. */
     void check(EventMetadata event, byte[] payload, Type target, boolean encrypted) {
         Map<String, Seen> byType = byClass.computeIfAbsent(target, any -> new ConcurrentHashMap<>());

@@ -11,9 +11,12 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.JsonText;
 import org.jspecify.annotations.NullMarked;
@@ -29,15 +32,22 @@ record UnlabelledCloudEvent(JsonObject envelope) {
 
     private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
     private static final List<String> REQUIRED = List.of("specversion", "id", "source", "type");
+    private static final Set<String> STANDARD_ATTRIBUTES =
+            Set.of("id", "source", "type", "subject", "time", "datacontenttype", "dataschema");
 
     static Optional<UnlabelledCloudEvent> in(byte[] payload) {
         String text = JsonText.of(payload);
         if (!text.contains("\"specversion\"")) {
             return Optional.empty();
         }
+        return objectIn(text)
+                .filter(json -> json.keySet().containsAll(REQUIRED))
+                .map(UnlabelledCloudEvent::new);
+    }
+
+    private static Optional<JsonObject> objectIn(String text) {
         try (JsonReader reader = READERS.createReader(new StringReader(text))) {
-            JsonObject json = reader.readObject();
-            return json.keySet().containsAll(REQUIRED) ? Optional.of(new UnlabelledCloudEvent(json)) : Optional.empty();
+            return reader.readValue() instanceof JsonObject json ? Optional.of(json) : Optional.empty();
         } catch (JsonException notAnObject) {
             return Optional.empty();
         }
@@ -51,7 +61,38 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         boolean hasData = envelope.containsKey("data") || envelope.containsKey("data_base64");
         return Stream.of("data", "data_base64", "specversion").anyMatch(properties::contains)
                 || (envelope.keySet().containsAll(properties) && !properties.equals(List.of("id")))
-                || (!hasData && properties.stream().anyMatch(name -> !name.equals("id") && envelope.containsKey(name)));
+                || (!hasData && hasAnyButId(properties));
+    }
+
+    /**
+     * Whether a class stands for the envelope although this event lacks some of its properties, as it may lack any optional
+     * attribute. The data decides: a class that finds its fields there gets them.
+     *
+     * @param ignored gives the names in a JSON object that the class does not read
+     */
+    boolean suitsBetterThanItsData(List<String> properties, Function<byte[], Set<String>> ignored) {
+        if (!hasAnyButId(properties)) {
+            return false;
+        }
+        boolean onlyAttributes = STANDARD_ATTRIBUTES.containsAll(properties);
+        // Entities often have an id, a type or a subject. With a source and nothing else, the class is hardly an
+        // entity.
+        boolean describesEnvelope = onlyAttributes && properties.contains("source");
+        byte[] data = data();
+        if (data == null) {
+            return describesEnvelope;
+        }
+        Optional<JsonObject> fields = objectIn(JsonText.of(data));
+        if (fields.isEmpty()) {
+            return onlyAttributes;
+        }
+        Set<String> read = new HashSet<>(fields.get().keySet());
+        read.removeAll(ignored.apply(data));
+        return read.isEmpty() || (describesEnvelope && read.equals(Set.of("id")));
+    }
+
+    private boolean hasAnyButId(List<String> properties) {
+        return properties.stream().anyMatch(name -> !name.equals("id") && envelope.containsKey(name));
     }
 
     /** Null for a tombstone. The converter writes the data as JsonConverter writes a value. */
