@@ -2,21 +2,19 @@ package org.eeoutbox.relay.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 
 /**
@@ -25,7 +23,6 @@ import org.eeoutbox.internal.payload.JsonText;
  */
 final class ConnectJson {
 
-    private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
     private static final Set<String> ENVELOPE = Set.of("schema", "payload");
 
     private ConnectJson() {}
@@ -41,7 +38,7 @@ final class ConnectJson {
             return Optional.of(written);
         }
         // In an array, so that the parser rejects text that follows the value.
-        try (JsonReader reader = READERS.createReader(new StringReader('[' + JsonText.of(written) + ']'))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader('[' + JsonText.of(written) + ']'))) {
             JsonArray values = reader.readArray();
             if (values.size() > 1) {
                 return Optional.of(written);

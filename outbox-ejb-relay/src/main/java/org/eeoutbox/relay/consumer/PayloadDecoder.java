@@ -3,7 +3,6 @@ package org.eeoutbox.relay.consumer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.ByteArrayInputStream;
@@ -20,6 +19,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.FormatMismatchException;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.payload.ValueMismatchException;
@@ -179,7 +179,7 @@ final class PayloadDecoder {
         }
         requireNotNewer(event, version);
         JsonObject json = parse(JsonObject.class, jsonAdvice(payload), () -> {
-            try (JsonReader reader = Json.createReader(new ByteArrayInputStream(payload))) {
+            try (JsonReader reader = JsonProviders.jsonp().createReader(new ByteArrayInputStream(payload))) {
                 return reader.readObject();
             }
         });

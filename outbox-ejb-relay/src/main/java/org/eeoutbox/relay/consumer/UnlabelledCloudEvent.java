@@ -2,22 +2,20 @@ package org.eeoutbox.relay.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record UnlabelledCloudEvent(JsonObject envelope) {
 
-    private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
     private static final List<String> REQUIRED = List.of("specversion", "id", "source", "type");
     private static final Set<String> STANDARD_ATTRIBUTES =
             Set.of("id", "source", "type", "subject", "time", "datacontenttype", "dataschema");
@@ -46,7 +43,7 @@ record UnlabelledCloudEvent(JsonObject envelope) {
     }
 
     private static Optional<JsonObject> objectIn(String text) {
-        try (JsonReader reader = READERS.createReader(new StringReader(text))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader(text))) {
             return reader.readValue() instanceof JsonObject json ? Optional.of(json) : Optional.empty();
         } catch (JsonException notAnObject) {
             return Optional.empty();

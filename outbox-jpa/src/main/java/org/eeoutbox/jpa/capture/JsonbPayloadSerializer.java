@@ -1,8 +1,5 @@
 package org.eeoutbox.jpa.capture;
 
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
-import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -16,6 +13,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
+import org.eeoutbox.jpa.payload.JsonbPayloadWriter;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Utf8;
@@ -26,13 +24,8 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
     private static final Map<String, String> FORMAT_MODULES = Map.of(
             "org.apache.avro.specific.SpecificRecord", "outbox-avro", "com.google.protobuf.Message", "outbox-protobuf");
 
-    private final Jsonb jsonb = jsonb();
+    private final JsonbPayloadWriter writer = new JsonbPayloadWriter(new Visibility());
     private volatile JsonbPayloadReader reader;
-
-    /** A new instance with the outbox's mapping rules. */
-    public static Jsonb jsonb() {
-        return JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(new Visibility()));
-    }
 
     /** A new reader for what this class writes. */
     public static JsonbPayloadReader reader() {
@@ -46,7 +39,7 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
 
     @Override
     public byte[] serialize(Object event) {
-        String json = jsonb.toJson(event);
+        String json = writer.write(event);
         if (!Utf8.canEncode(json)) {
             throw new OutboxPayloadException("A string in an event of class "
                     + event.getClass().getName() + " contains an unpaired surrogate, which UTF-8 cannot encode.");
@@ -64,11 +57,11 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
 
     @Override
     public List<String> warnings(Class<?> eventClass) {
-        return EventClasses.hierarchy(eventClass).stream()
+        Stream<String> generated = EventClasses.hierarchy(eventClass).stream()
                 .flatMap(type -> Stream.ofNullable(FORMAT_MODULES.get(type.getName())))
                 .map(module -> "JSON-B cannot write the generated class " + eventClass.getName() + ". Add org.eeoutbox:"
-                        + module + " to the application.")
-                .toList();
+                        + module + " to the application.");
+        return Stream.concat(generated, writer.refusals(eventClass).stream()).toList();
     }
 
     /**

@@ -1,42 +1,38 @@
 package org.eeoutbox.jpa.payload;
 
-import static java.util.Objects.requireNonNull;
-
-import jakarta.json.JsonValue;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
-import jakarta.json.bind.JsonbConfig;
 import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
-import jakarta.json.bind.serializer.DeserializationContext;
-import jakarta.json.bind.serializer.JsonbDeserializer;
-import jakarta.json.stream.JsonParser;
+import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.payload.FormatMismatchException;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
-import org.eeoutbox.internal.payload.RoundTrip;
 import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads payloads by JSON-B, and fails rather than return an object that lacks published state. Thread-safe. */
+/**
+ * Reads payloads with the application's JSON-B provider. If that is Johnzon, a payload may be in its format or in Yasson's.
+ * So the provider that {@link JsonbPayloadWriter} prefers for the class reads it, or else the other one. Thread-safe.
+ */
 public final class JsonbPayloadReader {
 
-    private final Jsonb writer;
-    private final Jsonb plain;
-    private final Jsonb withRecords;
-    private final Map<Type, ReadPlan> plans = new ConcurrentHashMap<>();
+    private final boolean johnzon;
+    private final ProviderReader standard;
+    private final @Nullable ProviderReader yasson;
+    private final Map<Type, List<ProviderReader>> readers = new ConcurrentHashMap<>();
 
     /** For payloads written with the given visibility. */
     public JsonbPayloadReader(PropertyVisibilityStrategy writing) {
-        Mutators mutators = new Mutators(writing);
-        writer = JsonbBuilder.create(new JsonbConfig().withPropertyVisibilityStrategy(mutators));
-        plain = JsonbBuilder.create(config(mutators));
-        withRecords = JsonbBuilder.create(config(mutators).withDeserializers(new Records()));
-    }
-
-    private static JsonbConfig config(Mutators mutators) {
-        return new JsonbConfig().withPropertyVisibilityStrategy(mutators).withAdapters(JdkValues.adapters());
+        JsonbProvider provider = JsonbProvider.provider();
+        johnzon = JsonProviders.isJohnzon(provider.getClass());
+        standard = new ProviderReader(provider, writing);
+        yasson = JsonProviders.yassonInsteadOf(provider)
+                .map(found -> new ProviderReader(found, writing))
+                .orElse(null);
     }
 
     /**
@@ -47,51 +43,38 @@ public final class JsonbPayloadReader {
      * @throws JsonbException if it does not fit the type in another way
      */
     public Object read(String json, Type type) {
-        Object event;
+        List<ProviderReader> inOrder = readers.computeIfAbsent(type, this::readersOf);
         try {
-            event = bind(json, type);
-        } catch (RuntimeException e) {
-            // The failure names the property only in a message that also quotes the value.
-            new MismatchSearch(plain).walk(json, type);
-            throw e;
-        }
-        ReadPlan plan = plan(type);
-        if (TruncationSearch.isNeeded(json, plan.safeDigits)) {
-            new TruncationSearch().walk(json, type);
-        }
-        Map<String, Class<?>> doubtful = plan.doubtful;
-        if (event != null && !doubtful.isEmpty()) {
-            // Only the values tell a lost property from a constant, or from one that a constructor derives.
-            Object received = plain.fromJson(json, Object.class);
-            Object rewritten = plain.fromJson(writer.toJson(event), Object.class);
-            RoundTrip.lost(received, rewritten, doubtful.keySet()).ifPresent(name -> {
-                throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonbCreator");
-            });
-        }
-        return event;
-    }
-
-    private Object bind(String json, Type type) {
-        return (plan(type).ambiguousRecord ? withRecords : plain).fromJson(json, type);
-    }
-
-    private ReadPlan plan(Type type) {
-        return plans.computeIfAbsent(type, ReadPlan::new);
-    }
-
-    /** JSON-B selects a deserializer by its type argument, so this one gets all records and hands most back. */
-    private final class Records implements JsonbDeserializer<Record> {
-
-        @Override
-        public @Nullable Record deserialize(JsonParser parser, DeserializationContext context, Type type) {
-            JsonValue json = context.deserialize(JsonValue.class, parser);
-            if (json == null || json.equals(JsonValue.NULL)) {
-                return null;
+            return inOrder.get(0).read(json, type);
+        } catch (RuntimeException first) {
+            if (inOrder.size() == 1) {
+                throw withAdvice(first, type);
             }
-            if (plan(type).ambiguousRecord && type instanceof Class<?> raw && CanonicalRecords.supports(raw)) {
-                return (Record) CanonicalRecords.create(raw, json.asJsonObject(), JsonbPayloadReader.this::bind);
+            try {
+                return inOrder.get(1).read(json, type);
+            } catch (RuntimeException second) {
+                throw first;
             }
-            return plain.fromJson(json.toString(), type);
         }
+    }
+
+    /** Johnzon also fails on payloads that fit, such as that of a record with a renamed component. */
+    private RuntimeException withAdvice(RuntimeException failure, Type type) {
+        if (!johnzon || yasson != null || JohnzonRules.lostRecordIn(type).isEmpty()) {
+            return failure;
+        }
+        // A parser's own message may quote the payload.
+        String problem = failure instanceof OutboxPayloadException
+                ? failure.getMessage()
+                : "The payload cannot be read as " + type.getTypeName() + ".";
+        return new FormatMismatchException(problem + " The JSON-B provider is Apache Johnzon, which cannot read every"
+                + " record. " + JohnzonRules.ADD_YASSON);
+    }
+
+    private List<ProviderReader> readersOf(Type type) {
+        if (yasson == null || JohnzonRules.needsJohnzon(type)) {
+            return List.of(standard);
+        }
+        return JohnzonRules.lostRecordIn(type).isPresent() ? List.of(yasson, standard) : List.of(standard, yasson);
     }
 }

@@ -94,11 +94,13 @@ final class MappingProblems {
                 EventClasses.hierarchy(type).stream().flatMap(owner -> Stream.of(owner.getAnnotations()));
         return property.isTransient()
                 || Stream.concat(property.annotations.stream(), ofClass)
-                        .anyMatch(annotation -> hides(annotation, property.name)
-                                || annotation
-                                        .annotationType()
-                                        .getSimpleName()
-                                        .matches("Jsonb?(.*Format|TypeAdapter|TypeSerializer)"));
+                        .anyMatch(
+                                annotation -> hides(annotation, property.name)
+                                        || annotation
+                                                .annotationType()
+                                                .getSimpleName()
+                                                .matches(
+                                                        "Jsonb?(.*Format|TypeAdapter|TypeSerializer)|Johnzon(Ignore|Converter)"));
     }
 
     private static Stream<Annotation> ignoredAnnotations(Class<?> type, Property property) {

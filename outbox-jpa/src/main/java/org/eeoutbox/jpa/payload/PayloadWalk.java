@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.payload;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.jspecify.annotations.Nullable;
 
 /** Visits a payload's values together with the types that JSON-B reads them as. What the application converts is left out. */
@@ -38,7 +38,7 @@ abstract class PayloadWalk {
     void misfit(Class<?> expected, Place place) {}
 
     final void walk(String payload, Type type) {
-        try (JsonReader reader = Json.createReader(new StringReader(payload))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader(payload))) {
             if (reader.readValue() instanceof JsonObject object && !Shape.isLibrary(raw(type))) {
                 visitBean(object, type, null);
             }
@@ -78,7 +78,7 @@ abstract class PayloadWalk {
     private void visitMap(JsonValue json, Type type, Place place) {
         if (json instanceof JsonObject object) {
             object.forEach((key, value) -> {
-                visit(Json.createValue(key), argument(type, 0), place);
+                visit(JsonProviders.jsonp().createValue(key), argument(type, 0), place);
                 visit(value, argument(type, 1), place);
             });
         } else if (json instanceof JsonArray entries && entries.stream().allMatch(JsonObject.class::isInstance)) {

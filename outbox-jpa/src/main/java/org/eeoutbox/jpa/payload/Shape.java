@@ -31,7 +31,7 @@ final class Shape {
     /** Their internals hold schemas, sessions and class loaders rather than an event's data. */
     private static final Pattern LIBRARY = Pattern.compile(
             "(java|javax|jakarta|jdk|sun|com\\.sun|groovy\\.lang"
-                    + "|com\\.google\\.protobuf|org\\.(apache\\.avro|hibernate|jboss\\.weld|eclipse\\.(persistence|parsson)))\\..*");
+                    + "|com\\.google\\.protobuf|org\\.(apache\\.(avro|johnzon)|hibernate|jboss\\.weld|eclipse\\.(persistence|parsson)))\\..*");
 
     /** What JSON-B writes by its default mapping. */
     final List<AccessibleObject> written = new ArrayList<>();

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.inbox.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
@@ -18,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +130,7 @@ public final class StructuredEvent {
     }
 
     private static JsonValue parse(String text) {
-        try (JsonReader reader = Json.createReader(new StringReader(text))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader(text))) {
             return reader.readValue();
         }
     }

@@ -1,0 +1,65 @@
+package org.eeoutbox.internal.payload;
+
+import jakarta.json.JsonReader;
+import jakarta.json.JsonReaderFactory;
+import jakarta.json.bind.spi.JsonbProvider;
+import jakarta.json.spi.JsonProvider;
+import java.io.Reader;
+import java.util.Map;
+import java.util.Optional;
+import org.eeoutbox.spi.ApplicationLoader;
+
+/**
+ * Finds Yasson and Parsson where Apache Johnzon is the default provider, as it is on WildFly once its jars are in the WAR.
+ * Thread-safe.
+ */
+public final class JsonProviders {
+
+    private static final JsonProvider JSONP = chooseJsonp();
+    private static final JsonReaderFactory READERS = JSONP.createReaderFactory(Map.of());
+
+    private JsonProviders() {}
+
+    /** {@return whether the class is one of Johnzon's} */
+    public static boolean isJohnzon(Class<?> type) {
+        return type.getName().startsWith("org.apache.johnzon.");
+    }
+
+    /** {@return the JSON-P provider for payloads} */
+    public static JsonProvider jsonp() {
+        return JSONP;
+    }
+
+    /** {@return a reader of that provider} */
+    public static JsonReader reader(Reader json) {
+        return READERS.createReader(json);
+    }
+
+    /** {@return Yasson, if the given provider is Johnzon and the application can load Yasson} */
+    public static Optional<JsonbProvider> yassonInsteadOf(JsonbProvider standard) {
+        return isJohnzon(standard.getClass())
+                ? load("org.eclipse.yasson.JsonBindingProvider", JsonbProvider.class)
+                : Optional.empty();
+    }
+
+    /** Johnzon 2.0.1's reader fails on an integer that exceeds a long. */
+    private static JsonProvider chooseJsonp() {
+        JsonProvider standard = JsonProvider.provider();
+        if (!isJohnzon(standard.getClass())) {
+            return standard;
+        }
+        return load("org.eclipse.parsson.JsonProviderImpl", JsonProvider.class).orElse(standard);
+    }
+
+    private static <T> Optional<T> load(String className, Class<T> service) {
+        try {
+            Class<?> found = Class.forName(className, true, ApplicationLoader.of(JsonProviders.class));
+            // A server's copy may implement another copy of the API than the application's.
+            return service.isAssignableFrom(found)
+                    ? Optional.of(service.cast(found.getConstructor().newInstance()))
+                    : Optional.empty();
+        } catch (ReflectiveOperationException | LinkageError unreachable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package org.eeoutbox.jpa.payload;
+
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbConfig;
+import jakarta.json.bind.config.PropertyVisibilityStrategy;
+import jakarta.json.bind.spi.JsonbProvider;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.payload.JsonProviders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes payloads with the application's JSON-B provider. If that is Johnzon, Yasson writes the events that Johnzon cannot
+ * write whole, and the others keep Johnzon's format. Thread-safe.
+ */
+public final class JsonbPayloadWriter {
+
+    private final boolean johnzon;
+    private final Jsonb standard;
+    private final @Nullable Jsonb yasson;
+    private final Map<Class<?>, Optional<Class<?>>> lostRecords = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Boolean> annotated = new ConcurrentHashMap<>();
+    private final PayloadInspector inspector = new PayloadInspector(true, false);
+
+    /** For payloads with the given visibility. */
+    public JsonbPayloadWriter(PropertyVisibilityStrategy visibility) {
+        JsonbProvider provider = JsonbProvider.provider();
+        johnzon = JsonProviders.isJohnzon(provider.getClass());
+        standard = provider.create()
+                .withConfig(config(
+                        johnzon ? new RecordGuard(new JohnzonRules.WithAnnotatedFields(visibility)) : visibility))
+                .build();
+        yasson = JsonProviders.yassonInsteadOf(provider)
+                .map(found -> found.create()
+                        .withProvider(JsonProviders.jsonp())
+                        .withConfig(config(visibility))
+                        .build())
+                .orElse(null);
+    }
+
+    private static JsonbConfig config(PropertyVisibilityStrategy visibility) {
+        return new JsonbConfig().withPropertyVisibilityStrategy(visibility);
+    }
+
+    /**
+     * Writes one event.
+     *
+     * @throws OutboxPayloadException if Johnzon would lose data, and Yasson cannot take its place
+     */
+    public String write(Object event) {
+        if (!johnzon) {
+            return standard.toJson(event);
+        }
+        Class<?> type = event.getClass();
+        // By the declared types, so that a class's format does not depend on whether its record is null.
+        if (yasson != null
+                && lostRecords.computeIfAbsent(type, JohnzonRules::lostRecordIn).isPresent()
+                && !needsJohnzon(event)) {
+            return yasson.toJson(event);
+        }
+        try {
+            return standard.toJson(event);
+        } catch (RuntimeException e) {
+            if (yasson != null && !needsJohnzon(event)) {
+                return yasson.toJson(event);
+            }
+            Optional<LostRecord> lost = Causes.of(e)
+                    .filter(LostRecord.class::isInstance)
+                    .map(LostRecord.class::cast)
+                    .findFirst();
+            if (lost.isPresent()) {
+                throw new OutboxPayloadException(refusal(type, lost.get().type));
+            }
+            throw e;
+        }
+    }
+
+    /** By the classes of the values too, since a property may be declared as an {@code Object} or a supertype. */
+    private boolean needsJohnzon(Object event) {
+        return inspector.walk(event).classes.stream()
+                .anyMatch(part -> annotated.computeIfAbsent(part, JohnzonRules::needsJohnzon));
+    }
+
+    /** Why events of a class will be refused, if its declared types show that. */
+    public List<String> refusals(Class<?> eventClass) {
+        if (!johnzon || (yasson != null && !JohnzonRules.needsJohnzon(eventClass))) {
+            return List.of();
+        }
+        return JohnzonRules.lostRecordIn(eventClass).stream()
+                .map(lost -> refusal(eventClass, lost))
+                .toList();
+    }
+
+    private String refusal(Class<?> eventClass, Class<?> lost) {
+        String fix = yasson == null
+                ? JohnzonRules.ADD_YASSON
+                : "Yasson would write them, but it ignores Johnzon's annotations in this event. Replace those with"
+                        + " JSON-B's, such as @JsonbTransient.";
+        return "An event of class " + eventClass.getName() + " cannot be fired: the JSON-B provider is Apache Johnzon,"
+                + " which would omit the components of the record " + lost.getName() + ". " + fix;
+    }
+
+    /**
+     * Stops Johnzon when it first inspects a record that it would not write whole. This also finds the records that only an
+     * adapter or a serializer creates.
+     */
+    private record RecordGuard(PropertyVisibilityStrategy visibility) implements PropertyVisibilityStrategy {
+
+        @Override
+        public boolean isVisible(Field field) {
+            return visibility.isVisible(field);
+        }
+
+        @Override
+        public boolean isVisible(Method method) {
+            if (JohnzonRules.losesComponents(method.getDeclaringClass())) {
+                throw new LostRecord(method.getDeclaringClass());
+            }
+            return visibility.isVisible(method);
+        }
+    }
+
+    private static final class LostRecord extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final Class<?> type;
+
+        LostRecord(Class<?> type) {
+            super(type.getName(), null, false, false);
+            this.type = type;
+        }
+    }
+}

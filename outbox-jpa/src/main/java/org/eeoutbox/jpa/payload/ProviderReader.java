@@ -1,0 +1,98 @@
+package org.eeoutbox.jpa.payload;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.json.JsonValue;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbConfig;
+import jakarta.json.bind.config.PropertyVisibilityStrategy;
+import jakarta.json.bind.serializer.DeserializationContext;
+import jakarta.json.bind.serializer.JsonbDeserializer;
+import jakarta.json.bind.spi.JsonbProvider;
+import jakarta.json.stream.JsonParser;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.payload.JsonProviders;
+import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.RoundTrip;
+import org.jspecify.annotations.Nullable;
+
+/** Reads payloads with one JSON-B provider, and fails rather than return an object that lacks published state. Thread-safe. */
+final class ProviderReader {
+
+    private final Jsonb writer;
+    private final Jsonb plain;
+    private final Jsonb withRecords;
+    private final Map<Type, ReadPlan> plans = new ConcurrentHashMap<>();
+
+    ProviderReader(JsonbProvider provider, PropertyVisibilityStrategy writing) {
+        boolean johnzon = JsonProviders.isJohnzon(provider.getClass());
+        Mutators mutators = new Mutators(johnzon ? new JohnzonRules.WithAnnotatedFields(writing) : writing);
+        writer = create(provider, new JsonbConfig().withPropertyVisibilityStrategy(mutators));
+        plain = create(provider, config(mutators, johnzon));
+        withRecords = create(provider, config(mutators, johnzon).withDeserializers(new Records()));
+    }
+
+    private static JsonbConfig config(Mutators mutators, boolean johnzon) {
+        JsonbConfig config =
+                new JsonbConfig().withPropertyVisibilityStrategy(mutators).withAdapters(JdkValues.adapters());
+        return johnzon ? config.withAdapters(new JohnzonUuids()) : config;
+    }
+
+    private static Jsonb create(JsonbProvider provider, JsonbConfig config) {
+        return provider.create()
+                .withProvider(JsonProviders.jsonp())
+                .withConfig(config)
+                .build();
+    }
+
+    Object read(String json, Type type) {
+        Object event;
+        try {
+            event = bind(json, type);
+        } catch (RuntimeException e) {
+            // The failure names the property only in a message that also quotes the value.
+            new MismatchSearch(plain).walk(json, type);
+            throw e;
+        }
+        ReadPlan plan = plan(type);
+        if (TruncationSearch.isNeeded(json, plan.safeDigits)) {
+            new TruncationSearch().walk(json, type);
+        }
+        Map<String, Class<?>> doubtful = plan.doubtful;
+        if (event != null && !doubtful.isEmpty()) {
+            // Only the values tell a lost property from a constant, or from one that a constructor derives.
+            Object received = plain.fromJson(json, Object.class);
+            Object rewritten = plain.fromJson(writer.toJson(event), Object.class);
+            RoundTrip.lost(received, rewritten, doubtful.keySet()).ifPresent(name -> {
+                throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonbCreator");
+            });
+        }
+        return event;
+    }
+
+    private Object bind(String json, Type type) {
+        return (plan(type).ambiguousRecord ? withRecords : plain).fromJson(json, type);
+    }
+
+    private ReadPlan plan(Type type) {
+        return plans.computeIfAbsent(type, ReadPlan::new);
+    }
+
+    /** JSON-B selects a deserializer by its type argument, so this one gets all records and hands most back. */
+    private final class Records implements JsonbDeserializer<Record> {
+
+        @Override
+        public @Nullable Record deserialize(JsonParser parser, DeserializationContext context, Type type) {
+            JsonValue json = context.deserialize(JsonValue.class, parser);
+            if (json == null || json.equals(JsonValue.NULL)) {
+                return null;
+            }
+            if (plan(type).ambiguousRecord && type instanceof Class<?> raw && CanonicalRecords.supports(raw)) {
+                return (Record) CanonicalRecords.create(raw, json.asJsonObject(), ProviderReader.this::bind);
+            }
+            return plain.fromJson(json.toString(), type);
+        }
+    }
+}

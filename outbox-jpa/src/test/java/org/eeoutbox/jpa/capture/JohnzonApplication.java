@@ -1,0 +1,36 @@
+package org.eeoutbox.jpa.capture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs in a class loader of {@link JohnzonTest}, so it is called through an interface of the JDK. */
+@NullMarked
+public final class JohnzonApplication implements BinaryOperator<String> {
+
+    private final JsonbPayloadSerializer serializer = new JsonbPayloadSerializer();
+
+    /** Reads a payload as the named class. Without a payload, it deploys the class in strict mode and fires its event. */
+    @Override
+    public String apply(String name, String payload) {
+        try {
+            return payload.isEmpty()
+                    ? fire(JohnzonEvents.named(name))
+                    : serializer
+                            .deserialize(payload.getBytes(UTF_8), JohnzonEvents.type(name))
+                            .toString();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(name, e);
+        }
+    }
+
+    private String fire(Object event) {
+        Protection protection = new Protection(serializer, Optional.empty(), true);
+        protection.check(event.getClass());
+        byte[] payload = protection.serializerOf(event).serialize(event);
+        protection.written(event);
+        return new String(payload, UTF_8);
+    }
+}
