@@ -9,6 +9,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /** Decides whether tests kill a mutant: one must fail with it, pass without it, and fail with it again. Thread-safe. */
 final class KillCheck {
 
+    /** Added to the limit after the first failure, so that a test's own waits can end: slower is not yet killed. */
+    private static final long CONFIRM_MILLIS = 90_000;
+
     /** Tests that have failed without a mutant in a new JVM. They are not run again. */
     final Set<String> broken = new ConcurrentSkipListSet<>();
 
@@ -26,12 +29,13 @@ final class KillCheck {
             List<String> suspects = first.test() == null ? List.copyOf(remaining) : List.of(first.test());
             remaining.removeAll(suspects);
 
+            long longLimit = limitMillis + CONFIRM_MILLIS;
             long start = System.nanoTime();
-            if (first.lostJvm() || !jvm.run(suspects, null, limitMillis).passed()) {
+            if (first.lostJvm() || !jvm.run(suspects, null, longLimit).passed()) {
                 // The mutant may have damaged the JVM, or the test may pass only once in each. Use two new ones.
                 jvm.restart();
                 start = System.nanoTime();
-                boolean passes = jvm.run(suspects, null, limitMillis).passed();
+                boolean passes = jvm.run(suspects, null, longLimit).passed();
                 jvm.restart();
                 if (!passes) {
                     broken.addAll(suspects);
@@ -40,7 +44,7 @@ final class KillCheck {
             }
             // On a loaded machine, the limit grows with the time that the tests have just needed.
             long controlMillis = (System.nanoTime() - start) / 1_000_000;
-            TestReply second = withMutant(jvm, suspects, mutant, Math.max(limitMillis, 3 * controlMillis));
+            TestReply second = withMutant(jvm, suspects, mutant, Math.max(longLimit, 3 * controlMillis));
             if (!second.passed() && second.reached()) {
                 return second;
             }

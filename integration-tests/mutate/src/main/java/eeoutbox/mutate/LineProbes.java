@@ -21,6 +21,7 @@ import org.pitest.reloc.asm.tree.MethodNode;
 public final class LineProbes {
 
     /** Written by instrumented code, at the index of each probe that it passes. */
+    @SuppressWarnings("MutablePublicArray")
     public static final boolean[] HITS = new boolean[1 << 18];
 
     /** A line of a method; {@code file} is relative to the source root, as in {@code org/eeoutbox/Outbox.java}. */

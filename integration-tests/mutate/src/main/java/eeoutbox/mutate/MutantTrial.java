@@ -39,19 +39,23 @@ final class MutantTrial {
                 skipped.add(batch);
                 continue;
             }
-            TestReply reply = run(batch, code.get(), !reached && spent == 0);
+            TestReply reply = run(batch, code.get(), false);
             spent += batch.millis() + 1;
             if (!reply.passed()) {
-                boolean timeout = reply.ending() == Ending.HUNG || reply.ending() == Ending.WAIT_EXPIRED;
-                String test =
-                        reply.test() == null ? batch.testClass().coverage().simpleName() : name(reply.test());
-                String detail = "by " + test + " (" + reply.cause() + ")";
-                return result(mutant, timeout ? Verdict.TIMEOUT : Verdict.KILLED, detail, Set.of());
+                return killed(mutant, batch, reply);
             }
             reached |= reply.reached();
             batch.ids().stream()
                     .filter(id -> !check.broken.contains(id))
                     .forEach(id -> passed.add(version(batch.testClass(), id)));
+        }
+        if (!reached && !batches.isEmpty()) {
+            // The line may run only once in a JVM, for example to fill a cache.
+            TestReply reply = run(batches.get(0), code.get(), true);
+            if (!reply.passed()) {
+                return killed(mutant, batches.get(0), reply);
+            }
+            reached = reply.reached();
         }
         String detail = "tests passed: "
                 + passed.stream().map(id -> id.split("@", -1)[0]).distinct().count();
@@ -84,17 +88,21 @@ final class MutantTrial {
                 .toList();
     }
 
-    private TestReply run(TestBatch batch, MutantCode code, boolean first) {
-        long limitMillis = 20_000 + 3 * batch.millis();
+    private TestReply run(TestBatch batch, MutantCode code, boolean newJvm) {
+        long limitMillis = 5000 + 3 * batch.millis();
         try (JvmLease jvm = jvms.apply(batch.testClass())) {
-            TestReply reply = check.run(jvm, batch.ids(), code, limitMillis);
-            if (first && !reply.reached()) {
-                // The line may run only once in a JVM, for example to fill a cache.
+            if (newJvm) {
                 jvm.restart();
-                return check.run(jvm, batch.ids(), code, limitMillis);
             }
-            return reply;
+            return check.run(jvm, batch.ids(), code, limitMillis);
         }
+    }
+
+    private static MutantResult killed(SourceMutant mutant, TestBatch batch, TestReply reply) {
+        boolean timeout = reply.ending() == Ending.HUNG || reply.ending() == Ending.WAIT_EXPIRED;
+        String test = reply.test() == null ? batch.testClass().coverage().simpleName() : name(reply.test());
+        String detail = "by " + test + " (" + reply.cause() + ")";
+        return result(mutant, timeout ? Verdict.TIMEOUT : Verdict.KILLED, detail, Set.of());
     }
 
     private static String version(IndexedClass testClass, String id) {

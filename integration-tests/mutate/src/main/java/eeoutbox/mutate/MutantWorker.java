@@ -9,8 +9,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.List;
 import java.util.Objects;
+import java.util.Timer;
+import java.util.TimerTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -30,6 +31,9 @@ public final class MutantWorker implements TestExecutionListener {
     private @Nullable String running;
     private @Nullable String failed;
     private @Nullable Throwable failure;
+    private final Timer timer = new Timer("mutate-limit", true);
+    private @Nullable TimerTask alarm;
+    private volatile boolean interrupted;
 
     private MutantWorker(TestRequest request, ObjectOutputStream out) {
         this.request = request;
@@ -49,6 +53,7 @@ public final class MutantWorker implements TestExecutionListener {
                 worker.send(worker.run());
             }
         } catch (IOException | RuntimeException | Error e) {
+            System.err.println("mutate: the worker ends");
             e.printStackTrace();
         } finally {
             System.exit(0);
@@ -59,7 +64,7 @@ public final class MutantWorker implements TestExecutionListener {
         try {
             parent.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            e.printStackTrace();
+            System.err.println("mutate: lost the parent process: " + e);
         }
         System.exit(0);
     }
@@ -86,13 +91,15 @@ public final class MutantWorker implements TestExecutionListener {
                                 .configurationParameter("junit.platform.discovery.listener.default", "logging")
                                 .build(),
                         this);
+        timer.cancel();
         Thread.interrupted(); // A test may have left the flag set.
         boolean reached = mutant != null && MutantSwap.installed().remove(mutant);
         if (failure == null) {
             return new TestReply(Ending.PASSED, null, "", reached);
         }
         failure.printStackTrace();
-        String cause = failure.getClass().getSimpleName();
+        String cause =
+                interrupted ? "Timeout of bin/mutate" : failure.getClass().getSimpleName();
         return new TestReply(cause.contains("Timeout") ? Ending.WAIT_EXPIRED : Ending.FAILED, failed, cause, reached);
     }
 
@@ -101,6 +108,17 @@ public final class MutantWorker implements TestExecutionListener {
         if (request.tests().contains(node.getUniqueId())) {
             running = node.getUniqueId();
             send(node.getUniqueId());
+            Thread test = Thread.currentThread();
+            interrupted = false;
+            alarm = new TimerTask() {
+                @Override
+                public void run() {
+                    interrupted = true;
+                    AwaitilityInterrupts.overdue = test;
+                    test.interrupt();
+                }
+            };
+            timer.schedule(alarm, request.limitMillis());
         }
     }
 
@@ -111,7 +129,9 @@ public final class MutantWorker implements TestExecutionListener {
             failed = running;
             StopAfterFailure.FAILED.set(true);
         }
-        if (Objects.equals(running, node.getUniqueId())) {
+        if (alarm != null && Objects.equals(running, node.getUniqueId())) {
+            alarm.cancel();
+            AwaitilityInterrupts.overdue = null;
             running = null;
             send("");
         }

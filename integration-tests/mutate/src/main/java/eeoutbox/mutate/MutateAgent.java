@@ -13,6 +13,7 @@ public final class MutateAgent {
     public static void premain(@Nullable String folder, Instrumentation instrumentation) throws IOException {
         if (folder == null) {
             MutantSwap.install(instrumentation);
+            instrumentation.addTransformer(new AwaitilityInterrupts());
         } else {
             JvmCoverage.install(Path.of(folder), instrumentation);
         }

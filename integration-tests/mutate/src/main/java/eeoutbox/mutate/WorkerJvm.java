@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class WorkerJvm implements AutoCloseable {
 
     /** Allowed on top of the first request's limit, for loading classes and starting databases. */
-    private static final int START_MILLIS = 60_000;
+    private static final int START_MILLIS = 30_000;
+
+    /** How long an interrupted test may take to end before its JVM is given up. */
+    private static final int INTERRUPT_MILLIS = 20_000;
 
     /** Named as text, since only the test JVM has the JUnit classes that it needs. */
     private static final String MAIN_CLASS = "eeoutbox.mutate.MutantWorker";
@@ -49,7 +52,7 @@ final class WorkerJvm implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            server.setSoTimeout(START_MILLIS);
+            server.setSoTimeout(2 * START_MILLIS);
             try {
                 socket = server.accept();
             } catch (SocketTimeoutException e) {
@@ -66,9 +69,10 @@ final class WorkerJvm implements AutoCloseable {
     TestReply run(List<String> tests, @Nullable MutantCode mutant, long limitMillis) {
         String running = null;
         try {
-            socket.setSoTimeout((int) limitMillis + (cold ? START_MILLIS : 0));
+            long limit = limitMillis + (cold ? START_MILLIS : 0);
+            socket.setSoTimeout((int) limit + INTERRUPT_MILLIS);
             cold = false;
-            out.writeObject(new TestRequest(tests, mutant));
+            out.writeObject(new TestRequest(tests, mutant, limit));
             out.reset();
             out.flush();
             while (true) {
