@@ -61,12 +61,14 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         }
         incoming.add(settings);
         return ReactiveStreams.<Message<?>>fromPublisher(subscriber -> {
+            JmsReceiver receiver = new JmsReceiver(settings);
             ReceiveLoop<ReceivedMessage> loop = new ReceiveLoop<>(
-                    new JmsReceiver(settings),
-                    subscriber::onNext,
-                    subscriber::onError,
-                    channels.register(settings.channel));
-            closers.add(() -> loop.stopAndWait(ServerThreads.STOP_TIMEOUT));
+                    receiver, subscriber::onNext, subscriber::onError, channels.register(settings.channel));
+            receiver.afterLastTransaction(loop::stop);
+            closers.add(() -> {
+                receiver.awaitLastTransaction(ServerThreads.STOP_TIMEOUT);
+                loop.stopAndWait(ServerThreads.STOP_TIMEOUT);
+            });
             subscriber.onSubscribe(new Subscription() {
                 @Override
                 public void request(long count) {

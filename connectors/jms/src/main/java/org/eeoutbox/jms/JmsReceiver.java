@@ -6,9 +6,16 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.eeoutbox.internal.connector.ReceiveLoop;
 import org.eeoutbox.internal.connector.Receiver;
+import org.eeoutbox.internal.connector.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Receives an incoming channel's messages. Their acks commit; a nack rolls back, which leaves redelivery and dead letters
  * to the broker. It polls, because servers forbid message listeners. Thread-safe.
  */
-final class JmsReceiver implements Receiver<ReceivedMessage> {
+final class JmsReceiver implements Receiver<ReceivedMessage>, SharedTransaction {
 
     private static final long POLL_MILLIS = 500;
     private static final long BUSY_POLL_MILLIS = 100;
@@ -30,6 +37,15 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
     /** The messages of the open transaction. Only the loop's thread replaces them, under the lock. */
     private @Nullable Uncommitted current;
 
+    /** Completes when the latest transaction has been committed or rolled back. Only the loop's thread replaces it, under the lock. */
+    private CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
+
+    /** Whether the client is to begin no further transaction. */
+    private volatile boolean draining;
+
+    private volatile boolean stopping;
+    private final CompletableFuture<?> drained = new CompletableFuture<>();
+
     JmsReceiver(JmsSettings settings) {
         this.settings = settings;
         this.client = new JmsClient(settings);
@@ -38,7 +54,46 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
     /** The first transaction connects. */
     @Override
     public Client open(ReceiveLoop<ReceivedMessage> loop) {
+        draining = false;
         return new Consumption(loop);
+    }
+
+    @Override
+    public CompletionStage<?> drainForPause() {
+        synchronized (lock) {
+            draining = true;
+            if (current == null) {
+                return CompletableFuture.completedFuture(null);
+            }
+            current.seal();
+            lock.notifyAll();
+            // An empty transaction has nothing to lose, and may be waiting for a broker that is unavailable.
+            return current.isEmpty() ? CompletableFuture.completedFuture(null) : ended;
+        }
+    }
+
+    @Override
+    public CompletionStage<?> drainForStop() {
+        stopping = true;
+        return drainForPause().thenRun(() -> drained.complete(null));
+    }
+
+    /** Runs an action once {@link #drainForStop} has completed. */
+    void afterLastTransaction(Runnable action) {
+        var unused = drained.thenRun(action);
+    }
+
+    /** Drains for a subscriber that has not done so, such as one of Reactive Messaging. */
+    void awaitLastTransaction(Duration timeout) {
+        try {
+            if (!stopping) {
+                drainForStop().toCompletableFuture().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException unacked) {
+            // Closing the client rolls back.
+        }
     }
 
     @Override
@@ -65,7 +120,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
         return new Failure(cause, Recovery.RETRY);
     }
 
-    /** One transaction after another, until one is rolled back. */
+    /** One transaction after another, until one is rolled back or drained. */
     private final class Consumption implements Client {
 
         private final ReceiveLoop<ReceivedMessage> loop;
@@ -97,7 +152,13 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
             }
             subscribe(client.begin());
             Uncommitted messages = new Uncommitted(settings, client.isInJta(), System::nanoTime);
-            update(() -> current = messages);
+            update(() -> {
+                current = messages;
+                ended = new CompletableFuture<>();
+                if (draining) {
+                    messages.seal();
+                }
+            });
             return messages;
         }
 
@@ -135,7 +196,11 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
                     idle && !first ? source.receiveNoWait() : source.receive(first ? POLL_MILLIS : BUSY_POLL_MILLIS);
             if (next != null) {
                 answered();
-                var message = new ReceivedMessage(next, (each, ack) -> update(() -> messages.respond(each, ack)));
+                var message = new ReceivedMessage(
+                        next,
+                        loop.assignment(),
+                        JmsReceiver.this,
+                        (each, ack) -> update(() -> messages.respond(each, ack)));
                 update(() -> messages.add(message));
             } else if (idle) {
                 if (first) {
@@ -155,6 +220,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
             }
             if (step == Step.COMMIT) {
                 commit();
+                return !draining;
             }
             return step != Step.ROLL_BACK;
         }
@@ -173,6 +239,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
         private void commit() throws Exception {
             abandon();
             client.commit();
+            ended.complete(null);
             answered();
         }
 
@@ -207,6 +274,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage> {
         public void close() {
             abandon();
             client.reset();
+            ended.complete(null);
         }
     }
 }

@@ -16,23 +16,35 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.HeaderValues;
+import org.eeoutbox.internal.connector.SharedTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a JMS message that other threads can read. */
-final class ReceivedMessage implements Message<Object>, EventMetadata, Envelope.Carrier {
+final class ReceivedMessage
+        implements Message<Object>, EventMetadata, Envelope.Carrier, Assignment.Member, SharedTransaction.Member {
 
     private final Map<String, String> properties = new HashMap<>();
     private final @Nullable Object payload;
     private final int deliveries;
+    private final Assignment assignment;
+    private final SharedTransaction transaction;
     private final BiConsumer<ReceivedMessage, Boolean> acked;
     private final AtomicBoolean responded = new AtomicBoolean();
 
     /** {@code acked} gets only the first ack or nack. */
-    ReceivedMessage(jakarta.jms.Message message, BiConsumer<ReceivedMessage, Boolean> acked) throws JMSException {
+    ReceivedMessage(
+            jakarta.jms.Message message,
+            Assignment assignment,
+            SharedTransaction transaction,
+            BiConsumer<ReceivedMessage, Boolean> acked)
+            throws JMSException {
         this.payload = Bodies.read(message);
+        this.assignment = assignment;
+        this.transaction = transaction;
         this.acked = acked;
         Enumeration<?> names = message.getPropertyNames();
         for (Object name : Collections.list(names)) {
@@ -78,6 +90,16 @@ final class ReceivedMessage implements Message<Object>, EventMetadata, Envelope.
     @Override
     public Envelope envelope() {
         return new Envelope(this, payload);
+    }
+
+    @Override
+    public Assignment assignment() {
+        return assignment;
+    }
+
+    @Override
+    public SharedTransaction transaction() {
+        return transaction;
     }
 
     @Override

@@ -74,6 +74,23 @@ class ReceiverIT {
     }
 
     @Test
+    void closingWaitsForTheLastAckAndCommits() throws Exception {
+        send("a1", "a2", "a3");
+        subscribe(Map.of());
+        take("a1").get(0).ack();
+        ReceivedMessage running = take("a2").get(0);
+
+        Thread closing = new Thread(connector::close);
+        closing.start();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !closing.isAlive() || closing.getState() == Thread.State.TIMED_WAITING);
+        running.ack();
+        closing.join();
+
+        assertThat(remaining()).containsExactly("a3");
+    }
+
+    @Test
     void aHeldSuccessorFollowsTheRedelivery() throws Exception {
         send("a1", "a2", "b1");
         subscribe(Map.of("max-unacked", "10", "hold-successors", "true"));

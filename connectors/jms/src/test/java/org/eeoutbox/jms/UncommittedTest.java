@@ -10,12 +10,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UncommittedTest {
+    private final JmsReceiver receiver = new JmsReceiver(new JmsSettings("in", name -> Optional.empty(), name -> name));
     private long now;
     private Uncommitted messages = begin(1000, false);
 
@@ -103,7 +105,7 @@ class UncommittedTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {TextMessage.class},
                 (self, method, arguments) -> answers.get(method.getName()));
-        messages.add(new ReceivedMessage(message, (each, ack) -> {}));
+        messages.add(new ReceivedMessage(message, new Assignment(), receiver, (each, ack) -> {}));
         return messages.poll();
     }
 }

@@ -31,6 +31,9 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     /** More than a rolling restart usually causes. */
     private static final int SUSPICIOUS_RETURNS = 3;
 
+    /** After so many redeliveries from memory, a message's failure no longer looks like a passing one. */
+    private static final int SUSPICIOUS_REDELIVERIES = 3;
+
     /** The default priority changes nothing for a queue. A stream rejects it, and AMQP has no other way to recognize one. */
     private static final Map<String, Object> NO_STREAM = Map.of("x-priority", 0);
 
@@ -130,6 +133,8 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
 
         private @Nullable String pauseReason;
         private long pausedAt;
+        private long oldestRedelivered;
+        private int redeliveries;
         private long boundAt = System.nanoTime();
         private boolean ended;
         private @Nullable Exception failure;
@@ -189,7 +194,12 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
             AggregateGate<ReceivedMessage> gate = prefetched;
             gate.add(
                     aggregate,
-                    new ReceivedMessage(delivery, metadata, () -> ack(gate, tag, aggregate), () -> nack(gate, tag)));
+                    new ReceivedMessage(
+                            delivery,
+                            metadata,
+                            loop.assignment(),
+                            () -> ack(gate, tag, aggregate),
+                            () -> nack(gate, tag)));
         }
 
         synchronized @Nullable ReceivedMessage poll() {
@@ -239,12 +249,32 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
                 return false;
             }
             RabbitLog.REDELIVERING.limited(limiter, "", null, source.channel(), unacked.size(), reason);
+            warnIfBlocked();
             update(() -> {
                 pauseReason = null;
                 prefetched = new AggregateGate<>();
                 unacked.values().forEach(this::enqueue);
             });
             return true;
+        }
+
+        /** The connector cannot see a queue's delivery limit, so it cannot tell whether the application relies on one. */
+        private void warnIfBlocked() {
+            if (unacked.isEmpty() || source.queue().rejects()) {
+                return;
+            }
+            long oldest = unacked.keySet().iterator().next();
+            redeliveries = oldest == oldestRedelivered ? redeliveries + 1 : 1;
+            oldestRedelivered = oldest;
+            if (redeliveries >= SUSPICIOUS_REDELIVERIES) {
+                RabbitLog.NO_DELIVERY_LIMIT.limited(
+                        limiter,
+                        "",
+                        null,
+                        source.channel(),
+                        redeliveries,
+                        source.queue().name());
+            }
         }
 
         @Override

@@ -20,7 +20,14 @@ enum RabbitLog implements LogMessage {
                     + " timeout counts for all prefetched messages, and a quorum queue drops them at its delivery limit, by"
                     + " default 20. Fix the failing consumer, or raise the limit."),
     UNBOUND(516, Level.WARNING, "Channel '%s' may be missing new events, and keeps trying. %s"),
-    BOUND(517, Level.INFO, "Channel '%s' has bound its queue '%s' again.");
+    BOUND(517, Level.INFO, "Channel '%s' has bound its queue '%s' again."),
+    NO_DELIVERY_LIMIT(
+            532,
+            Level.WARNING,
+            "Channel '%s' has delivered a failing message %d times from memory. RabbitMQ does not count those deliveries,"
+                    + " so the message reaches no delivery limit, and blocks the queue '%s' until it succeeds. To dead-letter"
+                    + " such messages, set 'failure-strategy=reject' on the incoming channel, or 'prefetch=1' to let the"
+                    + " queue's delivery limit apply.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
     private final Definition definition;

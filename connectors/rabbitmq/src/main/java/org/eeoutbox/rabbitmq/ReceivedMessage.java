@@ -13,25 +13,28 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.HeaderValues;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery. It unwraps to its {@link EventMetadata}, since the specification's message has no headers. */
-final class ReceivedMessage implements Message<byte[]>, Envelope.Carrier {
+final class ReceivedMessage implements Message<byte[]>, Envelope.Carrier, Assignment.Member {
 
     private final Delivery delivery;
     private final EventMetadata metadata;
+    private final Assignment assignment;
     private final Runnable ack;
     private final Runnable nack;
 
     /** The broker closes the channel at a second response to one delivery. */
     private final AtomicBoolean responded = new AtomicBoolean();
 
-    ReceivedMessage(Delivery delivery, EventMetadata metadata, Runnable ack, Runnable nack) {
+    ReceivedMessage(Delivery delivery, EventMetadata metadata, Assignment assignment, Runnable ack, Runnable nack) {
         this.metadata = metadata;
         this.delivery = delivery;
+        this.assignment = assignment;
         this.ack = ack;
         this.nack = nack;
     }
@@ -46,6 +49,11 @@ final class ReceivedMessage implements Message<byte[]>, Envelope.Carrier {
     @Override
     public Envelope envelope() {
         return new Envelope(metadata, getPayload());
+    }
+
+    @Override
+    public Assignment assignment() {
+        return assignment;
     }
 
     @Override

@@ -244,6 +244,25 @@ class RabbitConnectorIT {
         assertThat(acked).isEqualTo(IntStream.range(0, 150).boxed().toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 0", "4, 1"})
+    void aMessageThatKeepsBlockingOthersWarnsThatItReachesNoDeliveryLimit(int nacks, int warnings) throws Exception {
+        String queue = "blocked-" + nacks;
+        admin.createQueue(queue, Map.of("x-queue-type", "quorum", "x-delivery-limit", 2));
+        publishNumbers(queue, 0, 5);
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+
+        List<Integer> acked = consume(wiring.incoming(queue, TO_QUEUE), nacks);
+
+        await().atMost(TIMEOUT).until(() -> acked.contains(4));
+        assertThat(acked).containsExactly(0, 1, 2, 3, 4);
+        assertThat(log)
+                .filteredOn(line -> line.startsWith("OUTBOX-532"))
+                .hasSize(warnings)
+                .allSatisfy(line -> assertThat(line).contains(queue, "failure-strategy=reject", "prefetch=1"));
+    }
+
     @Test
     void aFailingMessageThatIsAloneReachesTheDeliveryLimit() throws Exception {
         admin.createQueue("poison", Map.of());

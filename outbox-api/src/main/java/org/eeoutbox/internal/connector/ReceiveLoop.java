@@ -25,6 +25,9 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
+    /** How long a paused channel stays connected for the acks of its running calls. */
+    private static final Duration LAST_CALLS = Duration.ofSeconds(10);
+
     private final Receiver<M> receiver;
     private final Consumer<Throwable> onError;
     private final StatusReporter status;
@@ -32,6 +35,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile @Nullable ExecutorService delivery;
     private volatile @Nullable Thread thread;
+    private volatile Assignment assignment = new Assignment();
 
     /**
      * Creates a loop, which receives nothing before {@link #start}.
@@ -72,6 +76,17 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
      */
     public StatusReporter status() {
         return status;
+    }
+
+    /**
+     * Gives a receiver that {@linkplain Receiver#canHoldMessages cannot hold messages} the assignment of a new message. It is
+     * revoked when a pause disconnects the loop. The broker then delivers the unacked messages again, so the subscriber must drop
+     * its own copies.
+     *
+     * @return the same until the next pause
+     */
+    public Assignment assignment() {
+        return assignment;
     }
 
     /** Reports that {@link Receiver#poll} may have a message. Never blocks, and never runs the subscriber. */
@@ -144,15 +159,23 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         return status.isPaused() && !receiver.canHoldMessages();
     }
 
+    /** Lets running calls ack. Messages that a client receives until it is closed are revoked too. */
+    private void revoke() {
+        assignment.revoke();
+        boolean unused = assignment.awaitCalls(System.nanoTime() + LAST_CALLS.toNanos());
+    }
+
     private void run(ExecutorService executor) {
         try {
             Duration backoff = FIRST_DELAY;
             while (isRunning()) {
                 long openedAt = System.nanoTime();
-                if (mustDisconnect()) {
+                boolean paused = mustDisconnect();
+                if (paused) {
+                    assignment.revoke();
                     status.disconnectedForPause();
                 }
-                boolean failed = !mustDisconnect() && !receive();
+                boolean failed = !paused && !receive();
                 boolean lasted = System.nanoTime() - openedAt > MAX_DELAY.toNanos();
                 Duration delay = failed && !lasted ? backoff : FIRST_DELAY;
                 backoff = failed ? doubled(delay) : FIRST_DELAY;
@@ -174,10 +197,17 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
 
     /** Runs one client to its end. Returns false if it has failed. */
     private boolean receive() throws InterruptedException {
+        if (assignment.isRevoked()) {
+            assignment = new Assignment();
+        }
         status.callBegins();
         try (Receiver.Client client = receiver.open(this)) {
             boolean usable = true;
-            while (usable && isRunning() && !mustDisconnect()) {
+            while (usable && isRunning()) {
+                if (mustDisconnect()) {
+                    revoke();
+                    break;
+                }
                 status.callBegins();
                 client.fetch();
                 usable = client.settle();

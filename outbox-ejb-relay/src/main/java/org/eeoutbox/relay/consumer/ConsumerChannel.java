@@ -54,6 +54,11 @@ public final class ConsumerChannel {
         return plan.channel();
     }
 
+    /** As its connector names it, such as {@code orders-loopback}. A local channel has none. */
+    public Optional<String> incomingName() {
+        return plan.incoming().map(IncomingChannel::name);
+    }
+
     public ConsumerSettings settings() {
         return plan.settings();
     }

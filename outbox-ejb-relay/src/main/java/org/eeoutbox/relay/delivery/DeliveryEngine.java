@@ -75,6 +75,9 @@ public final class DeliveryEngine {
 
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
+    /** How long a pause may be delayed, so that the calls that have finished are not repeated after it. */
+    private static final Duration PAUSE_GRACE = Duration.ofSeconds(2);
+
     private final ConsumerRegistry registry;
     private final Routes routes;
     private final WorkerThreads threads;
@@ -102,7 +105,7 @@ public final class DeliveryEngine {
         for (ConsumerChannel channel : registry.channels()) {
             add(new ChannelDeliveries(channel, routes, judge, observers, this::parked), defaults);
         }
-        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore());
+        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
 
     private void add(ChannelDeliveries events, Defaults defaults) {
@@ -150,6 +153,16 @@ public final class DeliveryEngine {
 
     public Pauses pauses() {
         return pauses;
+    }
+
+    /** A paused consumer is not called, so the messages that a connector can only ack together have to finish first. */
+    private void commitBeforePause(Set<String> channels) {
+        long deadline = System.nanoTime() + PAUSE_GRACE.toNanos();
+        List<ChannelSubscriber> pausing = subscribers.stream()
+                .filter(subscriber -> channels.contains(subscriber.channel()))
+                .toList();
+        pausing.forEach(ChannelSubscriber::prepareForPause);
+        pausing.forEach(subscriber -> subscriber.awaitCommit(deadline));
     }
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
@@ -284,7 +297,7 @@ public final class DeliveryEngine {
 
     /**
      * Stops the relay while local consumers can still finish, and lets received events finish that lie before started ones,
-     * which would otherwise come again. From now on a failure costs its event no attempt, since the
+     * or share their transaction, since those would otherwise come again. On a paused channel they cannot finish. From now on a failure costs its event no attempt, since the
      * consumer's beans may be gone. Calls that run beyond the grace are interrupted, and get a moment to roll back.
      */
     public void stop(Duration grace, Runnable stopRelay) {
@@ -294,7 +307,11 @@ public final class DeliveryEngine {
         try {
             stopRelay.run();
         } finally {
-            subscribers.forEach(subscriber -> subscriber.awaitDrained(deadline));
+            for (ChannelSubscriber subscriber : subscribers) {
+                if (!requireNonNull(deliveries.get(subscriber.channel())).isPaused()) {
+                    subscriber.awaitDrained(deadline);
+                }
+            }
             schedulers.values().forEach(Scheduler::stop);
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();

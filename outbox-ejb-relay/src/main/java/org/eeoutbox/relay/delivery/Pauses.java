@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.Subscription;
@@ -42,6 +43,7 @@ public final class Pauses {
     private final List<ChannelDeliveries> channels;
     private final Map<Subscription, Recipient> consumers = new LinkedHashMap<>();
     private final Tables store;
+    private final Consumer<Set<String>> beforeWaiting;
     private final PauseReader reader;
     private final ReentrantLock reporting = new ReentrantLock();
     private volatile Runnable onChange = () -> {};
@@ -50,9 +52,11 @@ public final class Pauses {
     private boolean reported;
     private long reportedAt;
 
-    Pauses(List<ChannelDeliveries> channels, Tables store) {
+    /** {@code beforeWaiting} gets the channels that a pause is about to stop as a whole, and may block for a moment. */
+    Pauses(List<ChannelDeliveries> channels, Tables store, Consumer<Set<String>> beforeWaiting) {
         this.channels = channels;
         this.store = store;
+        this.beforeWaiting = beforeWaiting;
         this.reader = new PauseReader(store, this::apply);
         for (ChannelDeliveries events : channels) {
             events.pauseCheck().use(reader);
@@ -112,6 +116,7 @@ public final class Pauses {
     }
 
     private void apply(Set<String> paused) {
+        beforeWaiting.accept(aboutToWait(paused));
         boolean changed = false;
         Set<String> others = new HashSet<>(paused);
         for (Map.Entry<Subscription, Recipient> each : consumers.entrySet()) {
@@ -161,11 +166,21 @@ public final class Pauses {
                         && each.getKey().stoppedByPause().contains(channel));
     }
 
-    /** The channels on which all consumers wait. */
+    private Set<String> aboutToWait(Set<String> paused) {
+        return channels.stream()
+                .filter(each -> !each.isPaused() && !each.channel().settings().parks())
+                .filter(each -> each.recipients().stream()
+                        .anyMatch(consumer ->
+                                paused.contains(Parking.channel(each.channel().name(), consumer.name()))))
+                .map(each -> each.channel().name())
+                .collect(toUnmodifiableSet());
+    }
+
+    /** The incoming channels on which all consumers wait, by the names that their connectors know. */
     public Set<String> waitingChannels() {
         return channels.stream()
                 .filter(ChannelDeliveries::isPaused)
-                .map(each -> each.channel().name())
+                .flatMap(each -> each.channel().incomingName().stream())
                 .collect(toUnmodifiableSet());
     }
 }

@@ -9,6 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.jpa.inbox.WithoutInbox;
 import org.eeoutbox.relay.channel.ChannelExtension;
@@ -18,7 +20,11 @@ import org.eeoutbox.testing.internal.RelayContainer;
 final class Node implements AutoCloseable {
 
     /** An aggregate's event, numbered from 1. */
-    public record Step(String aggregate, int number) {}
+    public record Step(String aggregate, int number) {
+        String json() {
+            return "{\"aggregate\":\"%s\",\"number\":%d}".formatted(aggregate, number);
+        }
+    }
 
     @Singleton
     public static class Consumer {
@@ -50,6 +56,28 @@ final class Node implements AutoCloseable {
 
     <T> Stream<T> beans(Class<T> type) {
         return container.select(type).stream();
+    }
+
+    boolean isReceiving() {
+        return receivers().anyMatch(status -> status.state() == IncomingStatus.State.RECEIVING);
+    }
+
+    /** Without a connection it holds no message that could time out. It stays ready. */
+    boolean isDisconnectedForPause() {
+        return receivers()
+                .anyMatch(status -> status.awaitsTopic() && status.detail().contains("paused"));
+    }
+
+    /** Whether its connector has noticed a pause, and waits for the running calls before it disconnects. */
+    static boolean awaitsCalls() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.getClassName().equals(Assignment.class.getName())
+                        && frame.getMethodName().equals("awaitCalls"));
+    }
+
+    private Stream<IncomingStatus> receivers() {
+        return node.status().consumers().incoming().stream();
     }
 
     /** Makes the node read its consumer's {@link Pause}. */

@@ -18,6 +18,11 @@ class NodesOverJmsIT extends ArtemisNodes {
     }
 
     @Override
+    boolean rollsBackFinishedCalls() {
+        return true;
+    }
+
+    @Override
     void outlastTimeouts() {
         awaitDisconnected();
     }

@@ -26,14 +26,19 @@ class NodesOverRabbitIT extends TwoNodes {
 
     @BeforeAll
     static void startBroker() throws Exception {
-        broker = RabbitMqBroker.startIn(null);
-        // Otherwise it checks consumers' timeouts once a minute.
-        broker.control("eval", "application:set_env(rabbit, channel_tick_interval, 500).");
+        broker = brokerWithPromptTimeouts();
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUri(broker.uri());
         connection = factory.newConnection();
         channel = connection.createChannel();
         channel.confirmSelect();
+    }
+
+    /** By default it checks consumers' timeouts once a minute. */
+    static RabbitMqBroker brokerWithPromptTimeouts() {
+        RabbitMqBroker started = RabbitMqBroker.startIn(null);
+        started.control("eval", "application:set_env(rabbit, channel_tick_interval, 500).");
+        return started;
     }
 
     @AfterAll
@@ -57,13 +62,20 @@ class NodesOverRabbitIT extends TwoNodes {
                 destination);
     }
 
+    @Override
+    void outlastTimeouts() throws Exception {
+        awaitDisconnected();
+        outlastDeliveryLimit(broker, connection, destination);
+        assertThat(channel.consumerCount(destination)).isZero();
+    }
+
     /**
      * Gives the queue a short timeout and a low delivery limit. Another queue under the same policy has a consumer that never acks, and
      * shows when a held message is lost.
      */
-    @Override
-    void outlastTimeouts() throws Exception {
-        awaitDisconnected();
+    static void outlastDeliveryLimit(RabbitMqBroker broker, Connection connection, String destination)
+            throws Exception {
+        Channel channel = connection.createChannel();
         String control = destination + "-held";
         channel.queueDeclare(control, true, false, false, Map.of("x-queue-type", "quorum"));
         broker.control(
@@ -76,7 +88,6 @@ class NodesOverRabbitIT extends TwoNodes {
             eventually().until(() -> !holding.isOpen());
         }
         assertThat(channel.messageCount(control)).isZero();
-        assertThat(channel.consumerCount(destination)).isZero();
     }
 
     /** The broker's consumer count leaves out the one that waits. */

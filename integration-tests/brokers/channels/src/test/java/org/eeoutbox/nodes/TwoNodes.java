@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -21,11 +22,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
-import org.eeoutbox.internal.connector.IncomingChannels;
 import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.testing.internal.RelayContainer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,7 +47,7 @@ abstract class TwoNodes {
 
     private final List<Node> nodes = new ArrayList<>();
     private final Set<Node> working = ConcurrentHashMap.newKeySet();
-    private final CopyOnWriteArrayList<Step> effects = new CopyOnWriteArrayList<>();
+    private final List<Step> calls = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
 
     /** Creates {@link #destination}, and returns the attributes of a channel that reads it. */
@@ -59,6 +61,11 @@ abstract class TwoNodes {
         return true;
     }
 
+    /** Whether an unacked message makes the broker deliver the acked ones before it again. */
+    boolean rollsBackFinishedCalls() {
+        return false;
+    }
+
     /** Publishes events of new aggregates until each node has had one. */
     void awaitSubscriptions() {
         eventually().until(() -> {
@@ -67,11 +74,15 @@ abstract class TwoNodes {
         });
     }
 
+    @BeforeEach
+    void createTables() {
+        Pause.createTables();
+    }
+
     @AfterEach
     void stopNodes() {
         nodes.forEach(Node::close);
         RelayContainer.releaseConfig();
-        Pause.isSet = false;
     }
 
     @ParameterizedTest
@@ -141,7 +152,7 @@ abstract class TwoNodes {
         publishSteps(AGGREGATES);
         eventually().until(() -> failures.get() > 0);
 
-        Pause.isSet = true;
+        Pause.begin();
         nodes.forEach(Node::heartbeat);
         nodes.remove(1).close();
         nodes.add(newNode(false, work));
@@ -150,24 +161,46 @@ abstract class TwoNodes {
         down.set(false);
         assertThat(numbers("later")).isEmpty();
 
-        Pause.isSet = false;
+        Pause.end();
         nodes.forEach(Node::heartbeat);
         assertInOrder(List.of("a", "b", "c", "later"));
+        int firstUnrepeated = rollsBackFinishedCalls() ? THIRD.number() : 1;
+        assertThat(calls)
+                .filteredOn(step -> step.aggregate().equals("later") || step.number() >= firstUnrepeated)
+                .doesNotHaveDuplicates();
+    }
+
+    /** The second event lies before a finished one, but cannot finish during the pause. */
+    @Test
+    @Timeout(300)
+    void aPausedNodeStopsWithoutWaitingForTheGrace() throws Exception {
+        CompletableFuture<Void> unblock = new CompletableFuture<>();
+        startNodes(true, (node, step) -> {
+            if (step.equals(new Step("a", 1))) {
+                unblock.join();
+            }
+        });
+        nodes.remove(1).close();
+        publish(new Step("a", 1));
+        publish(new Step("a", 2));
+        List<String> others = IntStream.range(0, 8).mapToObj(i -> "other-" + i).toList();
+        for (String other : others) {
+            publish(new Step(other, 1));
+        }
+        eventually().until(() -> others.stream().noneMatch(each -> numbers(each).isEmpty()));
+        Pause.begin();
+        nodes.get(0).heartbeat();
+
+        nodes.get(0).close(Duration.ofHours(1), () -> unblock.complete(null));
+
+        assertThat(numbers("a")).containsExactly(1);
     }
 
     /** Returns once the broker has had the time to drop whatever paused nodes hold, if it ever does that. */
     void outlastTimeouts() throws Exception {}
 
-    /** Nodes without a connection hold no message that could time out. They stay ready. */
     final void awaitDisconnected() {
-        eventually()
-                .until(() -> nodes.stream()
-                                .flatMap(node -> node.beans(IncomingChannels.class))
-                                .flatMap(connector -> connector.statuses().stream())
-                                .filter(status ->
-                                        status.awaitsTopic() && status.detail().contains("paused"))
-                                .count()
-                        == nodes.size());
+        eventually().until(() -> nodes.stream().allMatch(Node::isDisconnectedForPause));
     }
 
     private static void hang() {
@@ -196,7 +229,7 @@ abstract class TwoNodes {
                 (node, step) -> {
                     working.add(node);
                     work.accept(node, step);
-                    effects.addIfAbsent(step);
+                    calls.add(step);
                 },
                 Pause.class);
     }
@@ -226,9 +259,7 @@ abstract class TwoNodes {
                         "ce_type", "step",
                         "ce_aggregatetype", "thing",
                         "ce_subject", step.aggregate()),
-                "{\"aggregate\":\"%s\",\"number\":%d}"
-                        .formatted(step.aggregate(), step.number())
-                        .getBytes(UTF_8));
+                step.json().getBytes(UTF_8));
     }
 
     private void assertInOrder(List<String> aggregates) {
@@ -240,7 +271,8 @@ abstract class TwoNodes {
     }
 
     private List<Integer> numbers(String aggregate) {
-        return effects.stream()
+        return calls.stream()
+                .distinct()
                 .filter(step -> step.aggregate().equals(aggregate))
                 .map(Step::number)
                 .toList();

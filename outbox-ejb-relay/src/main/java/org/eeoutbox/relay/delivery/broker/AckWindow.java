@@ -34,6 +34,7 @@ final class AckWindow {
         private final long bytes;
         private @Nullable Response response;
         private boolean failing;
+        private boolean hasFailed;
 
         private Slot(Partition partition, Object lane, long number, long bytes) {
             this.lane = lane;
@@ -109,7 +110,15 @@ final class AckWindow {
     /** The message waits for a retry, which a stop does not wait for. */
     synchronized void failed(Slot slot) {
         slot.failing = true;
+        slot.hasFailed = true;
         notifyAll();
+    }
+
+    /** Whether a message has failed and is not finished, even if it is being retried at this moment. */
+    synchronized boolean hasFailures() {
+        return partitions.values().stream()
+                .flatMap(partition -> partition.slots.stream())
+                .anyMatch(slot -> slot.hasFailed && slot.response == null);
     }
 
     /** Frees a message without a response. The connector delivers it again, here or elsewhere. */

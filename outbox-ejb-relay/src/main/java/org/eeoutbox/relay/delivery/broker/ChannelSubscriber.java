@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.SharedTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -52,6 +54,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final Consumers consumers;
     private final Scheduler.Source source;
     private final AckWindow window;
+    private final TransactionDrain drain = new TransactionDrain();
     private final Stalls stalls;
     private final RetryLog log;
     private final Function<Message<?>, @Nullable Assignment> assignments;
@@ -105,15 +108,47 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return stalls;
     }
 
-    /** Requests nothing more, starts only the events that lie before started ones, and no longer reports failures. */
+    /** As {@code @Incoming} names it. */
+    public String channel() {
+        return settings.channel();
+    }
+
+    /** Has a connector with a {@link SharedTransaction} stop receiving. {@link #awaitCommit} must follow. */
+    public void prepareForPause() {
+        beginDrain(SharedTransaction::drainForPause);
+    }
+
+    /** Lets the messages of a {@link SharedTransaction} finish, until one fails or at most until a {@link System#nanoTime()}. */
+    public void awaitCommit(long deadline) {
+        try {
+            drain.await(deadline);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * No longer retries events or reports failures. Once a {@link SharedTransaction} has ended, it also requests nothing more, and
+     * starts only the events that lie before started ones.
+     */
     public void stop() {
+        CompletionStage<?> drained = beginDrain(SharedTransaction::drainForStop);
         stopped = true;
-        window.stop();
+        drained.thenRun(window::stop);
+    }
+
+    private CompletionStage<?> beginDrain(Function<SharedTransaction, CompletionStage<?>> how) {
+        CompletionStage<?> drained = drain.begin(how);
+        if (window.hasFailures()) {
+            drain.giveUp();
+        }
+        return drained;
     }
 
     /** After {@link #stop}, waits for the acks of the started events, at most until a {@link System#nanoTime()}. */
     public void awaitDrained(long deadline) {
         try {
+            drain.await(deadline);
             window.awaitDrained(deadline);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -136,7 +171,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
                 pending = requesters.addAndGet(-pending)) {
             Subscription current = subscription;
             if (current != null
-                    && !stopped
+                    && (!stopped || drain.isRunning())
                     && !halted
                     && window.hasRoom()
                     && source.capacity() > -settings.eventsAtOnce()
@@ -153,6 +188,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     @Override
     public void onNext(Message<?> message) {
         try {
+            drain.received(message);
             Envelope event = read(message);
             Delivery delivery = consumers
                     .delivery()
@@ -203,6 +239,10 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     AckWindow window() {
         return window;
+    }
+
+    TransactionDrain drain() {
+        return drain;
     }
 
     RetryLog log() {

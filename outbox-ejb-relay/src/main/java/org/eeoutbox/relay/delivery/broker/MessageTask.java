@@ -127,6 +127,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
         Failure failure = action.failure().orElse(null);
         if (failure != null) {
             window.failed(slot);
+            subscriber.drain().giveUp();
             reportStall();
             if (subscriber.isStopped()) {
                 return STAY;
