@@ -62,7 +62,8 @@ import java.lang.annotation.Target;
  * same bean is not seen.
  *
  * <p>An override keeps the annotation of the method that it overrides or implements, unless it has its own. On a class, it
- * applies to the methods that the class declares, also in its subclasses, and to the {@code @Incoming} methods that it inherits.
+ * applies to the methods that the class declares, and to the {@code @Incoming} methods that it inherits. In a subclass it still applies
+ * to those that are {@code @Incoming} or get an event's id; the others, such as the steps of a template method, are plain methods.
  * The nearest annotation names the consumer: the outbox looks at the method and its class, then at each method that it overrides
  * or implements and their classes, and last at the classes that inherit the method. A stereotype can carry the annotation too.
  *

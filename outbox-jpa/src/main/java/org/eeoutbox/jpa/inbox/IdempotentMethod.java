@@ -61,6 +61,19 @@ final class IdempotentMethod {
         return checked;
     }
 
+    /**
+     * Tells a consumer from a helper among the methods that only a supertype's annotation covers. One with an {@link EventId} is
+     * a consumer even if it fails its check, since it would otherwise run without the inbox unnoticed.
+     */
+    static boolean suitsTheInbox(ConsumerSignature signature) {
+        try {
+            of(signature);
+            return true;
+        } catch (OutboxConfigurationException unsuitable) {
+            return IntStream.range(0, signature.method().getParameterCount()).anyMatch(i -> isEventId(signature, i));
+        }
+    }
+
     /** The checked name of the method's consumer. That is all the inbox needs of a typed consumer. */
     static String consumerOf(ConsumerSignature signature) {
         Method method = signature.method();

@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -83,17 +85,40 @@ public class InboxExtension implements Extension {
         Stream<Method> listed = type.getMethods().stream()
                 .filter(each -> isIdempotent(bean, each))
                 .map(AnnotatedMethod::getJavaMember);
-        return Stream.concat(listed, ofInterfaces)
+        Set<ConsumerSignature> all = Stream.concat(listed, ofInterfaces)
                 .map(each -> ConsumerSignature.of(bean, each))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        List<ConsumerSignature> ofSupertypes = type.getMethods().stream()
+                .map(AnnotatedMethod::getJavaMember)
+                .filter(InboxExtension::isCoveredByItsClass)
+                .map(each -> ConsumerSignature.of(bean, each))
+                .filter(each -> !all.contains(each) && IdempotentMethod.suitsTheInbox(each))
                 .distinct()
+                .toList();
+        all.addAll(ofSupertypes);
+        return all.stream()
+                .filter(each -> !ofSupertypes.contains(each) || !isHelperBesideAnother(each, all))
                 .toList();
     }
 
-    /** A class's annotation covers the methods that it declares, and of the inherited ones only the consumers. */
+    /** Two methods without a channel cannot share a name, so one that is not public is taken for a step of a consumer. */
+    private static boolean isHelperBesideAnother(ConsumerSignature method, Set<ConsumerSignature> all) {
+        return !Modifier.isPublic(method.method().getModifiers())
+                && all.stream()
+                        .anyMatch(other -> !other.equals(method)
+                                && other.channels().isEmpty()
+                                && other.idempotentName().equals(method.idempotentName()));
+    }
+
+    private static boolean isCoveredByItsClass(Method method) {
+        return method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method);
+    }
+
+    /** The annotation of the bean's own class covers the methods that it declares, and of the inherited ones only the consumers. */
     private static boolean isIdempotent(Class<?> bean, AnnotatedMethod<?> annotated) {
         Method method = annotated.getJavaMember();
         return annotated.isAnnotationPresent(Idempotent.class)
-                || (method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method))
+                || (method.getDeclaringClass() == bean && isCoveredByItsClass(method))
                 || (annotated.getAnnotations().stream().anyMatch(ConsumerSignature::isIncoming)
                         && ConsumerSignature.of(bean, method).idempotent().isPresent());
     }
