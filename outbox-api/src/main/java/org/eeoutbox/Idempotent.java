@@ -67,6 +67,9 @@ import java.lang.annotation.Target;
  * The nearest annotation names the consumer: the outbox looks at the method and its class, then at each method that it overrides
  * or implements and their classes, and last at the classes that inherit the method. A stereotype can carry the annotation too.
  *
+ * <p>Beans of one application that override one method for different channels, and inherit its name, each process an event once.
+ * To let them share their duplicates, write the name on each of them.
+ *
  * <p>A method that cannot be served fails the deployment. That includes one that the container cannot intercept, because it is
  * private, static or final, or is package-private and inherited from another package.
  */

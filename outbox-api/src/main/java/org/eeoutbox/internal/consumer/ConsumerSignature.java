@@ -89,13 +89,29 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
         Stream<AnnotatedElement> declared = declarations.stream()
                 .filter(each -> !each.isBridge())
                 .flatMap(each -> Stream.of(each, each.getDeclaringClass()));
-        Stream<Class<?>> heirs = Stream.<Class<?>>iterate(
+        return Stream.concat(declared, heirs())
+                .flatMap(each -> idempotent(each, 2).stream())
+                .findFirst();
+    }
+
+    /** The bean's class and its superclasses, as far as they have the implementation. */
+    private Stream<Class<?>> heirs() {
+        return Stream.<Class<?>>iterate(
                 beanClass,
                 each -> each != null && method().getDeclaringClass().isAssignableFrom(each),
                 Class::getSuperclass);
-        return Stream.concat(declared, heirs)
-                .flatMap(each -> idempotent(each, 2).stream())
-                .findFirst();
+    }
+
+    /**
+     * Finds out whether the method has its {@code @Idempotent} name only from a method that it overrides or implements.
+     *
+     * @return false if that name is written on the implementation, or on a class that has the implementation
+     */
+    public boolean inheritsName() {
+        Optional<String> name = idempotentName();
+        return name.isPresent()
+                && Stream.<AnnotatedElement>concat(Stream.of(method(), method().getDeclaringClass()), heirs())
+                        .noneMatch(each -> idempotent(each, 2).map(Idempotent::value).equals(name));
     }
 
     /** As in CDI, a stereotype or another binding may carry it. */

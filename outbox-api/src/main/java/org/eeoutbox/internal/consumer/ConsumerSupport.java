@@ -45,9 +45,10 @@ public interface ConsumerSupport {
      * Advances a consumer's order check past an event that it does not take, which would otherwise look like a gap.
      *
      * @param event the event
+     * @param channel as {@code @Incoming} names it
      * @param consumer the name in {@code @Idempotent}
      */
-    void skip(EventMetadata event, String consumer);
+    void skip(EventMetadata event, String channel, String consumer);
 
     /**
      * Finds out whether {@link #skip} has anything to write. Reaches no database.
@@ -70,26 +71,29 @@ public interface ConsumerSupport {
      * Asks the inbox, in a transaction of its own that changes nothing.
      *
      * @param event the event
+     * @param channel as {@code @Incoming} names it
      * @param consumer the name in {@code @Idempotent}
      * @return whether the event would be ignored as a duplicate
      */
-    boolean hasProcessed(EventMetadata event, String consumer);
+    boolean hasProcessed(EventMetadata event, String channel, String consumer);
 
     /**
      * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.
      *
      * @param event one that has not been processed
+     * @param channel as {@code @Incoming} names it
      * @param consumer the name in {@code @Idempotent}
      */
-    void expect(EventMetadata event, String consumer);
+    void expect(EventMetadata event, String channel, String consumer);
 
     /**
      * Advances a consumer's order check past an event that is dropped, whatever is missing before it.
      *
      * @param event the event
+     * @param channel as {@code @Incoming} names it
      * @param consumer the name in {@code @Idempotent}
      */
-    void drop(EventMetadata event, String consumer);
+    void drop(EventMetadata event, String channel, String consumer);
 
     /**
      * Counts a failure that occurred before the consumer was called.

@@ -165,7 +165,7 @@ public final class TypedConsumer {
 
     /** Whether the inbox has an event's key. */
     public boolean hasProcessed(EventMetadata event, TenantScope tenant) {
-        return tenant.call(() -> inbox.hasProcessed(event, name));
+        return tenant.call(() -> inbox.hasProcessed(event, channel.name(), name));
     }
 
     /** Whether its inbox makes an event wait for a missing predecessor. */
@@ -175,19 +175,19 @@ public final class TypedConsumer {
 
     /** Tells the order check which event of an aggregate comes first. */
     public void expect(EventMetadata event, TenantScope tenant) {
-        tenant.run(() -> inbox.expect(event, name));
+        tenant.run(() -> inbox.expect(event, channel.name(), name));
     }
 
     /** Moves the order check past an event that it does not take. Only if there is one does the event need a tenant. */
     public void skip(EventMetadata event, TenantScope tenant) {
         if (idempotent && (context.tenancy().isEmpty() || inbox.checksOrder(event, name))) {
-            tenant.run(() -> inbox.skip(event, name));
+            tenant.run(() -> inbox.skip(event, channel.name(), name));
         }
     }
 
     /** Moves the order check past an event that is given up, so that its successors are not rejected. */
     public void drop(EventMetadata event, TenantScope tenant) {
-        tenant.run(() -> inbox.drop(event, name));
+        tenant.run(() -> inbox.drop(event, channel.name(), name));
     }
 
     /** Counts a failure that the inbox has not seen, since the call did not reach it. */

@@ -213,7 +213,7 @@ class TypedConsumersTest {
         }
 
         @Override
-        public void skip(EventMetadata event, String consumer) {}
+        public void skip(EventMetadata event, String channel, String consumer) {}
 
         @Override
         public boolean checksOrder(EventMetadata event, String consumer) {
@@ -226,15 +226,15 @@ class TypedConsumersTest {
         }
 
         @Override
-        public boolean hasProcessed(EventMetadata event, String consumer) {
+        public boolean hasProcessed(EventMetadata event, String channel, String consumer) {
             return false;
         }
 
         @Override
-        public void expect(EventMetadata event, String consumer) {}
+        public void expect(EventMetadata event, String channel, String consumer) {}
 
         @Override
-        public void drop(EventMetadata event, String consumer) {}
+        public void drop(EventMetadata event, String channel, String consumer) {}
 
         @Override
         public void failed(String consumer) {}

@@ -53,8 +53,13 @@ public class IdempotentInterceptor {
     @Inject
     private OutboxExtension outbox;
 
-    /** The typed consumers' names. Finding one searches the annotations of the bean's whole hierarchy. */
-    private final Map<ConsumerSignature, String> names = new ConcurrentHashMap<>();
+    @Inject
+    private KeyScopes scopes;
+
+    private record Keys(String consumer, KeyScope scope) {}
+
+    /** Those of the typed consumers. Finding them searches the annotations of the bean's whole hierarchy. */
+    private final Map<ConsumerSignature, Keys> keys = new ConcurrentHashMap<>();
 
     /** For CDI. */
     public IdempotentInterceptor() {}
@@ -96,8 +101,11 @@ public class IdempotentInterceptor {
     private Object process(
             Optional<Origin> origin, ReceivedEvent event, IdempotentMethod method, Inbox.Work<Exception> work)
             throws Exception {
+        KeyScope scope = scopes.of(method.consumer(), method.channels());
         if (origin.isEmpty()) {
-            return inbox.process(event, method.consumer(), work);
+            return scope.equals(KeyScope.SHARED)
+                    ? inbox.process(event, method.consumer(), work)
+                    : tenantsInbox.process(event, Optional.empty(), method.consumer(), scope, work);
         }
         boolean mustEnter;
         try {
@@ -106,7 +114,7 @@ public class IdempotentInterceptor {
             deliveries.add(method.consumer(), Kind.FAILED);
             throw e;
         }
-        Callable<Object> step = () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), work);
+        Callable<Object> step = () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), scope, work);
         return mustEnter ? tenants.enter(origin.get(), step) : step.call();
     }
 
@@ -120,16 +128,17 @@ public class IdempotentInterceptor {
                 throw new OutboxTransactionRequiredException(
                         "The consumer has suspended the transaction of its batch.");
             }
-            String consumer = names.computeIfAbsent(delivery.signature(), IdempotentMethod::consumerOf);
+            Keys own = keys.computeIfAbsent(delivery.signature(), this::keysOf);
+            String consumer = own.consumer();
             ReceivedEvent event = identify(delivery, consumer);
             Inbox.Work<Exception> work = () -> {
                 outcome.requireCommittable(call.proceed());
                 outcome.shared().ifPresent(SharedTransaction::flush);
             };
             if (delivery.request().isPresent()) {
-                tenantsInbox.reprocess(event, delivery, consumer, work);
-            } else if (tenants.exist()) {
-                tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, work);
+                tenantsInbox.reprocess(event, delivery, consumer, own.scope(), work);
+            } else if (tenants.exist() || !own.scope().equals(KeyScope.SHARED)) {
+                tenantsInbox.process(event, Optional.of(delivery.metadata()), consumer, own.scope(), work);
             } else {
                 inbox.process(event, consumer, work);
             }
@@ -139,6 +148,11 @@ public class IdempotentInterceptor {
             throw e;
         }
         return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
+    }
+
+    private Keys keysOf(ConsumerSignature signature) {
+        String consumer = IdempotentMethod.consumerOf(signature);
+        return new Keys(consumer, scopes.of(consumer, signature.channels()));
     }
 
     private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {

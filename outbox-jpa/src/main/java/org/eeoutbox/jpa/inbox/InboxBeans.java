@@ -26,6 +26,12 @@ public class InboxBeans {
 
     @Produces
     @Singleton
+    static KeyScopes scopes(InboxExtension extension) {
+        return new KeyScopes(extension.signatures());
+    }
+
+    @Produces
+    @Singleton
     static Deliveries deliveries(InboxExtension extension) {
         boolean withAggregate = new ConfigReader(extension.config())
                 .get(Setting.LOG_AGGREGATE_ID)

@@ -43,6 +43,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final BatchTransactions batches;
     private final FiredTypes fired;
     private final CurrentStore stores;
+    private final KeyScopes scopes;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
@@ -53,7 +54,9 @@ public class InboxConsumerSupport implements ConsumerSupport {
             ThreadTransaction transaction,
             BatchTransactions batches,
             FiredTypes fired,
-            CurrentStore stores) {
+            CurrentStore stores,
+            KeyScopes scopes) {
+        this.scopes = scopes;
         this.batches = batches;
         this.fired = fired;
         this.stores = stores;
@@ -78,8 +81,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public void skip(EventMetadata event, String consumer) {
-        Attributes.read(event).ifPresent(received -> inbox.skip(received, event, consumer));
+    public void skip(EventMetadata event, String channel, String consumer) {
+        Attributes.read(event).ifPresent(received -> inbox.skip(received, event, consumer, scopes.of(consumer, channel)));
     }
 
     @Override
@@ -94,24 +97,24 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public boolean hasProcessed(EventMetadata event, String consumer) {
+    public boolean hasProcessed(EventMetadata event, String channel, String consumer) {
         return identify(event)
-                .filter(received -> inbox.hasProcessed(received, event, consumer))
+                .filter(received -> inbox.hasProcessed(received, event, consumer, scopes.of(consumer, channel)))
                 .isPresent();
     }
 
     @Override
-    public void expect(EventMetadata event, String consumer) {
-        note(event, consumer, InboxTable::miss);
+    public void expect(EventMetadata event, String channel, String consumer) {
+        note(event, channel, consumer, ScopedInbox::miss);
     }
 
     @Override
-    public void drop(EventMetadata event, String consumer) {
-        note(event, consumer, (table, position) -> table.advance(position, position.sequence()));
+    public void drop(EventMetadata event, String channel, String consumer) {
+        note(event, channel, consumer, (table, position) -> table.advance(position, position.sequence()));
     }
 
-    private void note(EventMetadata event, String consumer, BiConsumer<InboxTable, ReceivedEvent.Position> what) {
-        identify(event).ifPresent(received -> inbox.note(received, event, consumer, what));
+    private void note(EventMetadata event, String channel, String consumer, BiConsumer<ScopedInbox, ReceivedEvent.Position> what) {
+        identify(event).ifPresent(received -> inbox.note(received, event, consumer, scopes.of(consumer, channel), what));
     }
 
     /** Empty if the inbox can never process the event. */

@@ -214,6 +214,11 @@ public class InboxExtension implements Extension {
         return consumers;
     }
 
+    /** All {@code @Idempotent} methods, whoever calls them. */
+    Set<ConsumerSignature> signatures() {
+        return annotations.keySet();
+    }
+
     /**
      * The application's configuration, which threads of a connector may not see.
      *

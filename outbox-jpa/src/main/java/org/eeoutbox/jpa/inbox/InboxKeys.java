@@ -8,10 +8,8 @@ import static org.eeoutbox.jpa.store.InboxKeyNames.scoped;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -40,25 +38,19 @@ final class InboxKeys {
     /** The same among the events of a tenant, if one is given. */
     static Arrival receive(
             InboxTable table, ReceivedEvent event, Optional<Position> position, Optional<String> tenant) {
+        ReceivedEvent key = decidingKey(table, event, tenant);
+        return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
+    }
+
+    /** Stores the keys that come before the one which decides whether the event is new, and returns that one. */
+    static ReceivedEvent decidingKey(InboxTable table, ReceivedEvent event, Optional<String> tenant) {
         ReceivedEvent key = event.idScope().isPresent() && isMarked(table, event, marker(event))
                 ? ReceivedEvent.of(scoped(event))
                 : event;
         if (tenant.isPresent() && isMarked(table, key, tenantMarker(key.id()))) {
             key = ReceivedEvent.of(ofTenant(key.id(), tenant.get()));
         }
-        return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
-    }
-
-    /**
-     * Records an operator's request to process an event again. The event's own keys are stored too, in case they have expired
-     * or its copy was discarded. Its aggregate's sequence stays as it is, but is locked, so that the call overlaps with no other
-     * of that aggregate.
-     */
-    static Arrival receiveAgain(
-            InboxTable table, ReceivedEvent event, Optional<Position> position, Optional<String> tenant, UUID request) {
-        receive(table, event, Optional.empty(), tenant);
-        position.ifPresent(table::lockIfKnown);
-        return table.receive(ReceivedEvent.of(ReprocessRequest.inboxKey(request)));
+        return key;
     }
 
     private static Position marker(ReceivedEvent event) {
@@ -70,7 +62,7 @@ final class InboxKeys {
     }
 
     /** Advancing to 0 reads the marker under a lock; a plain query might see an older snapshot. */
-    private static boolean isMarked(InboxTable table, ReceivedEvent event, Position marker) {
+    static boolean isMarked(InboxTable table, ReceivedEvent event, Position marker) {
         return !table.receive(event, marker).isDuplicate()
                 || table.advance(marker, 0).orElse(0) == MARKED;
     }

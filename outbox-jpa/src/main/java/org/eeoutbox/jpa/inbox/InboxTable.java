@@ -84,7 +84,7 @@ final class InboxTable {
         return Arrival.ofKnown(position, last(position));
     }
 
-    private OptionalLong last(Position position) {
+    OptionalLong last(Position position) {
         return sql.number(LAST, key(position).parameters());
     }
 

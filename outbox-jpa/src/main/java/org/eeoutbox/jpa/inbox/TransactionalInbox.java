@@ -77,25 +77,26 @@ public class TransactionalInbox implements Inbox {
 
     @Override
     public <E extends Exception> Outcome process(ReceivedEvent event, String consumer, Work<E> work) throws E {
-        return process(event, Optional.empty(), consumer, work);
+        return process(event, Optional.empty(), consumer, KeyScope.SHARED, work);
     }
 
     /** The same for an event whose attributes may be known. */
     <E extends Exception> Outcome process(
-            ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, Work<E> work) throws E {
-        return process(event, metadata, consumer, Optional.empty(), work);
+            ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, KeyScope scope, Work<E> work) throws E {
+        return process(event, metadata, consumer, scope, Optional.empty(), work);
     }
 
     /** The same at an operator's request, whose own key decides instead of the event's key and order. */
-    <E extends Exception> void reprocess(ReceivedEvent event, CurrentDelivery call, String consumer, Work<E> work)
+    <E extends Exception> void reprocess(ReceivedEvent event, CurrentDelivery call, String consumer, KeyScope scope, Work<E> work)
             throws E {
-        process(event, Optional.of(call.metadata()), consumer, call.request(), work);
+        process(event, Optional.of(call.metadata()), consumer, scope, call.request(), work);
     }
 
     private <E extends Exception> Outcome process(
             ReceivedEvent event,
             Optional<EventMetadata> metadata,
             String consumer,
+            KeyScope scope,
             Optional<UUID> request,
             Work<E> work)
             throws E {
@@ -108,7 +109,7 @@ public class TransactionalInbox implements Inbox {
             if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
                 Recipient current = Recipient.current(stores, consumer);
                 Delivery<E> delivery = new Delivery<>(
-                        event, metadata.map(current::of).orElse(current), consumer, request, Batch.current(), work);
+                        event, metadata.map(current::of).orElse(current), consumer, scope, request, Batch.current(), work);
                 return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
@@ -123,7 +124,7 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Advances the order check past an event that the consumer does not take. Its id is not stored, so it can be replayed. */
-    void skip(ReceivedEvent event, EventMetadata metadata, String consumer) {
+    void skip(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
         if (event.position().isEmpty() || settings.order(consumer) == OrderPolicy.IGNORE) {
             return;
         }
@@ -131,7 +132,7 @@ public class TransactionalInbox implements Inbox {
         Position position = recipient.position(event).orElseThrow();
         ownTransaction.call(() -> {
             Optional<Batch> batch = Batch.current();
-            InboxTable table = table(recipient, consumer, batch);
+            ScopedInbox table = table(recipient, consumer, scope, batch);
             if (Arrival.ofNew(position, table.advance(position, position.sequence())) == Arrival.GAP) {
                 report(event, consumer, Arrival.GAP, batch);
                 enforceOrder(event, consumer, Arrival.GAP, batch);
@@ -141,11 +142,10 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Stores the key and rolls back, since the application's role may not read the inbox. */
-    boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer) {
+    boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
         Recipient recipient = Recipient.current(stores, consumer).of(metadata);
         return ownTransaction.call(() -> {
-            Arrival arrival = InboxKeys.receive(
-                    table(recipient, consumer, Batch.current()), event, Optional.empty(), recipient.tenant());
+            Arrival arrival = table(recipient, consumer, scope, Batch.current()).receive(event, Optional.empty(), recipient.tenant());
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
@@ -171,19 +171,19 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Changes the order check of an event's aggregate in a transaction of its own, unless the order is ignored. */
-    void note(ReceivedEvent event, EventMetadata metadata, String consumer, BiConsumer<InboxTable, Position> what) {
+    void note(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope, BiConsumer<ScopedInbox, Position> what) {
         if (event.position().isPresent() && settings.order(consumer) != OrderPolicy.IGNORE) {
-            note(event, Recipient.current(stores, consumer).of(metadata), consumer, what);
+            note(event, Recipient.current(stores, consumer).of(metadata), consumer, scope, what);
         }
     }
 
     private void note(
-            ReceivedEvent event, Recipient recipient, String consumer, BiConsumer<InboxTable, Position> what) {
+            ReceivedEvent event, Recipient recipient, String consumer, KeyScope scope, BiConsumer<ScopedInbox, Position> what) {
         recipient
                 .position(event)
                 .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
                 .ifPresent(position -> ownTransaction.call(() -> {
-                    what.accept(table(recipient, consumer, Batch.current()), position);
+                    what.accept(table(recipient, consumer, scope, Batch.current()), position);
                     return null;
                 }));
     }
@@ -216,6 +216,7 @@ public class TransactionalInbox implements Inbox {
             ReceivedEvent event,
             Recipient recipient,
             String consumer,
+            KeyScope scope,
             Optional<UUID> request,
             Optional<Batch> batch,
             Work<E> work) {}
@@ -225,12 +226,12 @@ public class TransactionalInbox implements Inbox {
         try {
             return ownTransaction.call(() -> inTransaction(delivery));
         } catch (OutboxOrderException e) {
-            note(delivery, e, InboxTable::keep);
+            note(delivery, e, ScopedInbox::keep);
             throw e;
         } catch (Throwable e) {
             // The first event of an aggregate that came here left no trace when it failed; the next would seem to be
             // the first.
-            note(delivery, e, InboxTable::miss);
+            note(delivery, e, ScopedInbox::miss);
             // Each container wraps a failure of the commit differently.
             if (Causes.of(e)
                             .filter(AbortedTransactionException.class::isInstance)
@@ -244,19 +245,19 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** In a transaction of its own, since that of the delivery was rolled back. */
-    private void note(Delivery<?> delivery, Throwable reason, BiConsumer<InboxTable, Position> what) {
+    private void note(Delivery<?> delivery, Throwable reason, BiConsumer<ScopedInbox, Position> what) {
         try {
             if (delivery.request().isEmpty()) {
-                note(delivery.event(), delivery.recipient(), delivery.consumer(), what);
+                note(delivery.event(), delivery.recipient(), delivery.consumer(), delivery.scope(), what);
             }
         } catch (RuntimeException e) {
             reason.addSuppressed(e);
         }
     }
 
-    private InboxTable table(Recipient recipient, String consumer, Optional<Batch> batch) {
+    private ScopedInbox table(Recipient recipient, String consumer, KeyScope scope, Optional<Batch> batch) {
         int timeout = batch.map(Batch::lockTimeoutSeconds).orElse(0);
-        return new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer);
+        return new ScopedInbox(new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer), scope);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */
@@ -320,13 +321,13 @@ public class TransactionalInbox implements Inbox {
         ReceivedEvent event = delivery.event();
         Recipient recipient = delivery.recipient();
         try {
-            InboxTable table = table(recipient, delivery.consumer(), delivery.batch());
+            ScopedInbox inbox = table(recipient, delivery.consumer(), delivery.scope(), delivery.batch());
             Optional<Position> position =
                     recipient.position(event).filter(any -> settings.order(delivery.consumer()) != OrderPolicy.IGNORE);
             Arrival arrival = delivery.request()
-                    .map(request -> InboxKeys.receiveAgain(table, event, position, recipient.tenant(), request))
-                    .orElseGet(() -> InboxKeys.receive(table, event, position, recipient.tenant()));
-            return new Receipt(arrival, table.lastKey());
+                    .map(request -> inbox.receiveAgain(event, position, recipient.tenant(), request))
+                    .orElseGet(() -> inbox.receive(event, position, recipient.tenant()));
+            return new Receipt(arrival, inbox.table().lastKey());
         } catch (PersistenceException e) {
             throw new OutboxStoreException(
                     "The inbox could not record event " + event.id() + " for the consumer '" + delivery.consumer()

@@ -17,6 +17,9 @@ public final class InboxKeyNames {
     /** The source of the marker which says that the keys per tenant decide. */
     public static final String BY_TENANT = "keyed by tenant";
 
+    /** The source of the marker which says that the keys per channel decide. */
+    public static final String BY_CHANNEL = "keyed by channel";
+
     /** The sequence of a marker that is set. */
     public static final long MARKED = 1;
 
@@ -27,6 +30,11 @@ public final class InboxKeyNames {
         return event.id()
                 + '@'
                 + UUID.nameUUIDFromBytes(event.idScope().orElseThrow().getBytes(UTF_8));
+    }
+
+    /** What stands for a key, or for the source of a sequence, on one channel. Hashed, since either may have the greatest length. */
+    public static String ofChannel(String text, String channel) {
+        return "channel:" + UUID.nameUUIDFromBytes((channel + '\n' + text).getBytes(UTF_8));
     }
 
     /** Hashed, since the key may have the greatest length already. */
