@@ -136,6 +136,22 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
+     * Finds the name that the consumer had up to release 5, which saw an {@code @Idempotent} only beside the {@code @Incoming}.
+     *
+     * @return usually the simple name of the bean's class; empty if the name has not changed
+     */
+    public Optional<String> formerName() {
+        Method incoming = incoming();
+        String former = Optional.ofNullable(incoming.getAnnotation(Idempotent.class))
+                .or(() -> Optional.ofNullable(incoming.getDeclaringClass().getAnnotation(Idempotent.class)))
+                .map(Idempotent::value)
+                .orElse(beanClass.getSimpleName());
+        return idempotentName()
+                .filter(name -> !name.equals(former) && !channels().isEmpty())
+                .map(name -> former);
+    }
+
+    /**
      * Lists the channels that the method reads.
      *
      * @return empty if it is not {@code @Incoming}

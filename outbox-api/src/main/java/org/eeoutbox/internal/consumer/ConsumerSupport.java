@@ -3,6 +3,7 @@ package org.eeoutbox.internal.consumer;
 import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -76,6 +77,18 @@ public interface ConsumerSupport {
      * @return whether the event would be ignored as a duplicate
      */
     boolean hasProcessed(EventMetadata event, String channel, String consumer);
+
+    /**
+     * Reads how far a consumer's order check has come in an event's aggregate, in a transaction of its own.
+     *
+     * @param event any event
+     * @param channel as {@code @Incoming} names it
+     * @param consumer the name in {@code @Idempotent}
+     * @return empty if the event has no sequence, or the inbox has none for its aggregate
+     */
+    default OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
+        return OptionalLong.empty();
+    }
 
     /**
      * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.

@@ -127,6 +127,22 @@ public interface Parking {
     Optional<ShardId> park(UUID id, OutboxMessage message, boolean sorted, @Nullable OutboxEvent original);
 
     /**
+     * Looks for any copies of one consumer.
+     *
+     * @param channel the consumer's own
+     * @return whether it has pending, waiting or quarantined events
+     */
+    boolean hasCopies(String channel);
+
+    /**
+     * Finds out whether some deployment has a consumer.
+     *
+     * @param channel the consumer's own
+     * @return whether a relay has offered it lately; false if the tables are too old to show that
+     */
+    boolean isOffered(String channel);
+
+    /**
      * Finds the consumers that operators have paused.
      *
      * @return their {@linkplain Subscription#ownChannel own channels}; empty if the tables are too old for pauses

@@ -203,7 +203,9 @@ final class ChannelPlanner {
                 .map(ChannelSettings::deliveryTimeout)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        return RelaySettings.read(config, relayed.keySet(), longestDelivery);
+        Map<String, List<String>> former = new TreeMap<>();
+        consumersOf(channels).forEach(plan -> former.putAll(plan.formerChannels()));
+        return RelaySettings.read(config, relayed.keySet(), former, longestDelivery);
     }
 
     private static Map<String, Outgoing> outgoingOf(Map<String, ChannelPlan> channels) {

@@ -97,8 +97,10 @@ record KeyChecks(DeploymentFacts facts) {
             ConsumerLog.NOT_CALLED.log(general, uncalled);
         }
         Set<String> relayed = new TreeSet<>(plan.relayed());
+        Set<String> known = new TreeSet<>(relayed);
+        plan.consumers().forEach(each -> each.formerChannels().values().forEach(known::addAll));
         for (Setting setting : Setting.below("outbox.channel.<")) {
-            for (ConfigKey key : keys.unread(setting, relayed)) {
+            for (ConfigKey key : keys.unread(setting, known)) {
                 if (plan.relay().isPresent() && !key.isVariable()) {
                     RelayLog.CHANNEL_SETTING.log("The key '" + key.text()
                             + "' names no channel of the relay and has no effect; the channels are " + relayed + ".");

@@ -3,10 +3,13 @@ package org.eeoutbox.relay.channel;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
@@ -64,6 +67,12 @@ public record RelaySettings(
      * @throws OutboxConfigurationException if a value breaks its rule; names key, value and rule
      */
     static RelaySettings read(Config config, Set<String> channels, Duration longestDelivery) {
+        return read(config, channels, Map.of(), longestDelivery);
+    }
+
+    /** The same where consumers' channels have former names, whose keys apply unless the present name has them. */
+    static RelaySettings read(
+            Config config, Set<String> channels, Map<String, List<String>> formerNames, Duration longestDelivery) {
         ConfigReader settings = new ConfigReader(config);
         Duration minDelay = settings.get(Setting.RELAY_MIN_DELAY).duration();
         RelayConfig relay = new RelayConfig(
@@ -75,7 +84,7 @@ public record RelaySettings(
                 settings.get(Setting.RELAY_MAX_DELAY).durationFrom(minDelay),
                 workers(settings),
                 RetrySettings.ofApplication(settings),
-                policies(settings, channels));
+                policies(settings, channels, formerNames));
         SettingValue idlePoll = settings.get(Setting.RELAY_IDLE_POLL);
         return new RelaySettings(
                 relay,
@@ -102,16 +111,22 @@ public record RelaySettings(
         return limit.is("off") ? Duration.ZERO : limit.duration();
     }
 
-    private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels) {
+    private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels, Map<String, List<String>> formerNames) {
         Map<String, RelayConfig.Policy> policies = new TreeMap<>();
         for (String channel : channels) {
-            SettingValue maxRate = settings.get(Setting.CHANNEL_MAX_RATE, channel);
+            List<String> names = new ArrayList<>(List.of(channel));
+            names.addAll(formerNames.getOrDefault(channel, List.of()));
+            Function<Setting, String> having = setting -> names.stream()
+                    .filter(name -> settings.get(setting, name).isSet())
+                    .findFirst()
+                    .orElse(channel);
+            SettingValue maxRate = settings.get(Setting.CHANNEL_MAX_RATE, having.apply(Setting.CHANNEL_MAX_RATE));
             RelayConfig.Policy policy = new RelayConfig.Policy(
-                    skips(settings, channel),
+                    skips(settings, having.apply(Setting.CHANNEL_ON_QUARANTINE)),
                     maxRate.is("off") ? 0 : maxRate.number(),
-                    settings.get(Setting.CHANNEL_ROLLOUT, channel).number());
+                    settings.get(Setting.CHANNEL_ROLLOUT, having.apply(Setting.CHANNEL_ROLLOUT)).number());
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
-                policies.put(channel, policy);
+                names.forEach(name -> policies.put(name, policy));
             }
         }
         return policies;

@@ -116,6 +116,14 @@ public enum ConsumerLog implements LogMessage {
             380,
             Level.WARNING,
             "Channel '%s' retries a failing event in place although 'outbox.consumer.on-failure' is 'park', since %s. If that is intended, set 'outbox.consumer.%1$s.on-failure' to 'retry'."),
+    TAKES_OVER(
+            383,
+            Level.INFO,
+            "The consumer '%s' of channel '%s' takes over the events that are parked under its former name, '%s'."),
+    FORMER_NAME_IN_USE(
+            384,
+            Level.INFO,
+            "The consumer '%s' of channel '%s' leaves the events that are parked under its former name, '%s', to the deployment that has that name. It takes them over 30 minutes after that has stopped."),
     NOT_CALLED(381, Level.INFO, "The keys %s do not apply to the channels %s, whose methods Reactive Messaging calls.");
 
     private static final int MAX_TEXT = 500;

@@ -8,6 +8,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,17 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
     /** Without the package, so that moving the class does not strand its parked events. */
     String consumerName() {
         return idempotentName().orElseGet(beanClass()::getSimpleName);
+    }
+
+    /** The sorted names that one of a channel's consumers had up to release 5, apart from those that the channel still has. */
+    static List<String> formerNames(String consumer, Collection<ConsumerMethod> ofChannel) {
+        return ofChannel.stream()
+                .filter(each -> each.consumerName().equals(consumer))
+                .flatMap(each -> each.signature.formerName().stream())
+                .filter(former -> ofChannel.stream().noneMatch(each -> each.consumerName().equals(former)))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     Parameter payload() {

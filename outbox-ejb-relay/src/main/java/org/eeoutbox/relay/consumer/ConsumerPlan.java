@@ -1,7 +1,10 @@
 package org.eeoutbox.relay.consumer;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.eeoutbox.internal.consumer.Parking;
 
 /**
  * How the outbox serves the typed consumers of one channel. Immutable.
@@ -28,6 +31,20 @@ public record ConsumerPlan(
 
     public String channel() {
         return settings.channel();
+    }
+
+    /** For each consumer's own channel, those in which it has parked under its former names. Empty unless the channel parks. */
+    public Map<String, List<String>> formerChannels() {
+        Map<String, List<String>> channels = new TreeMap<>();
+        for (ConsumerMethod method : methods.keySet()) {
+            List<String> former = ConsumerMethod.formerNames(method.consumerName(), methods.keySet()).stream()
+                    .map(name -> Parking.channel(channel(), name))
+                    .toList();
+            if (settings.parks() && !former.isEmpty()) {
+                channels.put(Parking.channel(channel(), method.consumerName()), former);
+            }
+        }
+        return channels;
     }
 
     /** The incoming channel, unless it is disabled. */

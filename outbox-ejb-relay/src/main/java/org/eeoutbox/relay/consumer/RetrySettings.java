@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -77,7 +78,10 @@ public final class RetrySettings {
         for (ConsumerPlan plan : plans) {
             scopes.add(plan.channel());
             if (OF_ONE_CONSUMER.contains(setting)) {
-                plan.methods().keySet().forEach(method -> scopes.add(scope(plan.channel(), method.consumerName())));
+                for (ConsumerMethod method : plan.methods().keySet()) {
+                    scopes.add(scope(plan.channel(), method.consumerName()));
+                    method.signature().formerName().ifPresent(name -> scopes.add(scope(plan.channel(), name)));
+                }
             }
         }
         return scopes;
@@ -87,7 +91,9 @@ public final class RetrySettings {
         List<ConsumerMethod> methods = facts.methodsOf(channel);
         Set<String> names =
                 methods.stream().map(ConsumerMethod::consumerName).collect(Collectors.toCollection(TreeSet::new));
-        requireKnownConsumers(channel, names);
+        Set<String> known = new TreeSet<>(names);
+        methods.forEach(each -> each.signature().formerName().ifPresent(known::add));
+        requireKnownConsumers(channel, names, known);
         // In an EAR, a module may see classes that the outbox's own class loader does not.
         List<ClassLoader> loaders = Stream.concat(
                         methods.stream().map(each -> each.beanClass().getClassLoader()),
@@ -96,18 +102,35 @@ public final class RetrySettings {
         RetryPolicy general = policy(Setting.ALL_CHANNELS, RetryPolicy.of(ofApplication(reader)), loaders);
         RetryPolicy shared = policy(channel, general, loaders);
         Map<String, RetryPolicy> consumers = new TreeMap<>();
-        names.forEach(name -> consumers.put(name, policy(scope(channel, name), shared, loaders)));
+        for (String name : names) {
+            String own = scope(channel, name);
+            RetryPolicy policy = shared;
+            for (String former : ConsumerMethod.formerNames(name, methods)) {
+                policy = policy(
+                        scope(channel, former),
+                        policy,
+                        loaders,
+                        list -> reader.text(list.key(own)).isPresent());
+            }
+            consumers.put(name, policy(own, policy, loaders));
+        }
         return new RetryPolicies(shared, Map.copyOf(consumers));
     }
 
     private RetryPolicy policy(String scope, RetryPolicy fallback, List<ClassLoader> loaders) {
+        return policy(scope, fallback, loaders, list -> false);
+    }
+
+    /** The lists of different scopes add up, but a consumer's own list replaces the one under its former name. */
+    private RetryPolicy policy(
+            String scope, RetryPolicy fallback, List<ClassLoader> loaders, Predicate<Setting> replaced) {
         String permanent = Setting.CONSUMER_PERMANENT_FAILURES.key(scope);
         String retryAfter = Setting.CONSUMER_RETRY_AFTER.key(scope);
         List<Rule> rules = new ArrayList<>();
-        for (String name : entries(permanent)) {
+        for (String name : entries(Setting.CONSUMER_PERMANENT_FAILURES, scope, replaced)) {
             rules.add(new Rule(exception(permanent, name, loaders), Optional.empty()));
         }
-        for (String entry : entries(retryAfter)) {
+        for (String entry : entries(Setting.CONSUMER_RETRY_AFTER, scope, replaced)) {
             rules.add(waitRule(retryAfter, entry, loaders));
         }
         Set<Class<?>> seen = new HashSet<>();
@@ -124,8 +147,11 @@ public final class RetrySettings {
                 attempts(scope, fallback.attempts()), ownDelays || fallback.ownDelays(), List.copyOf(rules));
     }
 
-    private List<String> entries(String key) {
-        return reader.text(key).stream()
+    private List<String> entries(Setting setting, String scope, Predicate<Setting> replaced) {
+        if (replaced.test(setting)) {
+            return List.of();
+        }
+        return reader.text(setting.key(scope)).stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(String::strip)
                 .filter(entry -> !entry.isEmpty())
@@ -180,13 +206,13 @@ public final class RetrySettings {
     }
 
     /** An environment variable does not show where the channel's name ends, so it only gets a warning. */
-    private void requireKnownConsumers(String channel, Collection<String> names) {
+    private void requireKnownConsumers(String channel, Collection<String> names, Collection<String> known) {
         for (Setting setting : OF_ONE_CONSUMER) {
             for (ConfigKey key : keys.unread(setting, facts.channels())) {
                 String scope = setting.nameIn(key.text()).orElse("");
                 String name = scope.substring(Math.min(scope.length(), channel.length() + 1));
                 // A known consumer follows the wrong separator, or an unknown one follows the right one.
-                if (scope.equals(names.contains(name) ? channel + '.' + name : scope(channel, name))) {
+                if (scope.equals(known.contains(name) ? channel + '.' + name : scope(channel, name))) {
                     throw new OutboxConfigurationException("'" + key.text() + "' names no consumer of the channel '"
                             + channel
                             + "', which has " + names + ". A consumer's name is the value of its @Idempotent, or else"

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
@@ -51,6 +52,17 @@ public final class TypedConsumer {
 
     public String name() {
         return name;
+    }
+
+    /** The names under which releases up to 5 have parked its events, if those differ from its own. */
+    public List<String> formerNames() {
+        return ConsumerMethod.formerNames(
+                name, channel.methods().map(ConsumerBean::consumer).toList());
+    }
+
+    /** Whether one of its methods has this name, as {@link #methodFor} returns it. */
+    public boolean hasMethod(String method) {
+        return methods.stream().anyMatch(each -> each.traits().name().equals(method));
     }
 
     public RetryPolicy policy() {
@@ -166,6 +178,11 @@ public final class TypedConsumer {
     /** Whether the inbox has an event's key. */
     public boolean hasProcessed(EventMetadata event, TenantScope tenant) {
         return tenant.call(() -> inbox.hasProcessed(event, channel.name(), name));
+    }
+
+    /** The highest sequence that its inbox has seen of an event's aggregate. */
+    public OptionalLong lastSequence(EventMetadata event, TenantScope tenant) {
+        return tenant.call(() -> inbox.lastSequence(event, channel.name(), name));
     }
 
     /** Whether its inbox makes an event wait for a missing predecessor. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param byChannel is asked once for each channel
  * @param consumers those that have a channel of their own, for parked events and requests to reprocess
  * @param types the event types that each of them takes, unless it takes any
+ * @param formerChannels those of the consumers' former names; they are polled, but neither registered nor offered
  * @param whyKept tells why this relay must leave an event where it is, if it must; may block
  */
 @NullMarked
@@ -24,7 +25,17 @@ public record Destinations(
         Function<String, Destination> byChannel,
         List<ServedConsumer> consumers,
         Map<ServedConsumer, Set<String>> types,
+        Set<String> formerChannels,
         Function<OutboxEvent, Optional<Kept>> whyKept) {
+
+    /** Destinations whose consumers have no former names. */
+    public Destinations(
+            Function<String, Destination> byChannel,
+            List<ServedConsumer> consumers,
+            Map<ServedConsumer, Set<String>> types,
+            Function<OutboxEvent, Optional<Kept>> whyKept) {
+        this(byChannel, consumers, types, Set.of(), whyKept);
+    }
 
     /** Destinations whose consumers may take any type. */
     public Destinations(
@@ -56,6 +67,6 @@ public record Destinations(
     /** The same with a further reason to keep events, which comes before the others. */
     public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
         return new Destinations(
-                byChannel, consumers, types, event -> first.apply(event).or(() -> whyKept.apply(event)));
+                byChannel, consumers, types, formerChannels, event -> first.apply(event).or(() -> whyKept.apply(event)));
     }
 }

@@ -96,7 +96,7 @@ final class Failures {
                 kind(nack.cause()),
                 error,
                 hopeless ? Optional.empty() : retryAfter,
-                holds(claimed.event()));
+                holds(claimed.event()) && !(nack.cause() instanceof OvertakenException));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */

@@ -100,7 +100,7 @@ public final class Relay {
             Set<String> channels, Destinations destinations, RelayConfig config) {
         Map<String, SharedChannel> shared = new LinkedHashMap<>();
         Stream.concat(
-                        channels.stream(),
+                        Stream.concat(channels.stream(), destinations.formerChannels().stream()),
                         destinations.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
                 .forEach(name ->
                         shared.put(name, new SharedChannel(config.policy(name).maxRate())));
@@ -138,7 +138,8 @@ public final class Relay {
                     posts.add(new Post(new Worker(channel, context, runtime, demand)));
                 }
             } else {
-                // Only an operator's request comes here. A heartbeat starts the thread, unless somebody is told sooner.
+                // Only an operator's request or a former name's copy comes here. A heartbeat starts the thread, unless
+                // somebody is told sooner.
                 posts.add(new Post(new Worker(channel, context, runtime, demand == null ? () -> {} : demand)));
             }
         }

@@ -21,6 +21,7 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.Chunks;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -29,10 +30,12 @@ import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -118,6 +121,22 @@ public final class JdbcParking implements Parking {
     @Override
     public boolean followsSkip(OutboxEvent copy, String consumer) {
         return read(sql -> new SkippedCopies(sql, copy).excusePredecessor(consumer));
+    }
+
+    @Override
+    public boolean hasCopies(String channel) {
+        return read(sql -> sql.exists(Fragment.unionAll(UnpublishedEvents.TABLES.stream()
+                .map(table -> Fragment.of("SELECT 1 FROM " + table + " WHERE channel = ?", channel)
+                        .append(sql.syntax().limit(1))
+                        .parenthesized())
+                .toList())));
+    }
+
+    @Override
+    public boolean isOffered(String channel) {
+        return read(sql -> Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)
+                && ConsumerTable.running(sql).stream()
+                        .anyMatch(each -> channel.equals(Parking.channel(each.channel(), each.name()))));
     }
 
     @Override

@@ -21,7 +21,7 @@ public class InboxBeans {
     @Produces
     @Singleton
     static InboxSettings settings(InboxExtension extension) {
-        return new InboxSettings(extension.config());
+        return new InboxSettings(extension.config(), extension.formerNames());
     }
 
     @Produces

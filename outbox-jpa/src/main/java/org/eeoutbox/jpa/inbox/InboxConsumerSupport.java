@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
@@ -101,6 +102,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
         return identify(event)
                 .filter(received -> inbox.hasProcessed(received, event, consumer, scopes.of(consumer, channel)))
                 .isPresent();
+    }
+
+    @Override
+    public OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
+        return identify(event)
+                .map(received -> inbox.lastSequence(received, event, consumer, scopes.of(consumer, channel)))
+                .orElse(OptionalLong.empty());
     }
 
     @Override

@@ -164,7 +164,7 @@ public class InboxExtension implements Extension {
             if (consumer != null) {
                 InboxSettings settings = new InboxSettings(config);
                 attempt(ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
-                if (!consumers().contains(consumer)) {
+                if (!consumers().contains(consumer) && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
                             + consumers() + "); it has an effect only on calls of Inbox.process with that name.");
                 }
@@ -212,6 +212,19 @@ public class InboxExtension implements Extension {
         Set<String> consumers = new TreeSet<>(typedConsumers);
         methods.forEach(method -> consumers.add(method.consumer()));
         return consumers;
+    }
+
+    /** The names that each consumer had up to release 5, apart from those that a consumer has now. */
+    Map<String, Set<String>> formerNames() {
+        Collection<String> current = consumers();
+        Map<String, Set<String>> names = new HashMap<>();
+        for (ConsumerSignature method : signatures()) {
+            method.formerName()
+                    .filter(former -> !current.contains(former))
+                    .ifPresent(former -> names.computeIfAbsent(method.idempotentName().orElseThrow(), any -> new TreeSet<>())
+                            .add(former));
+        }
+        return names;
     }
 
     /** All {@code @Idempotent} methods, whoever calls them. */

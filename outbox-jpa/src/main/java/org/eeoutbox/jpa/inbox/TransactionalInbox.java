@@ -8,6 +8,7 @@ import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.eeoutbox.EventMetadata;
@@ -149,6 +150,16 @@ public class TransactionalInbox implements Inbox {
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
+    }
+
+    /** The highest sequence that has come of an event's aggregate. */
+    OptionalLong lastSequence(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
+        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        return recipient
+                .position(event)
+                .map(position -> ownTransaction.call(
+                        () -> table(recipient, consumer, scope, Batch.current()).last(position)))
+                .orElse(OptionalLong.empty());
     }
 
     /** Whether the persistence unit gives the current tenant a working connection. */

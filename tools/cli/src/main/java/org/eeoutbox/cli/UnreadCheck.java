@@ -86,7 +86,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                         "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
             case DEGRADED ->
                 Optional.of(Finding.warning(
-                        problem, findCause(channel) + parked.map(" "::concat).orElse("")));
+                        problem, findCause(channel, offered) + parked.map(" "::concat).orElse("")));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(
@@ -103,14 +103,17 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
     }
 
-    private static String findCause(ChannelStatus channel) {
+    private static String findCause(ChannelStatus channel, Optional<Set<String>> offered) {
+        boolean stranded = ParkingChannel.parse(channel.name()).isPresent()
+                && offered.filter(names -> !names.contains(channel.name())).isPresent();
         String find = "'outboxctl find --channel " + incoming(channel.name())
                 + ParkingChannel.parse(channel.name())
                         .map(parked -> " --consumer " + parked.consumer())
                         .orElse("");
         return channel.quarantined().value() > 0
                 ? find + "' shows the cause. Fix it and republish the events, or repair, skip or discard them."
-                : find + " --state waiting' shows the cause. Once that is fixed, the events go on by themselves.";
+                : find + " --state waiting' shows the cause."
+                        + (stranded ? "" : " Once that is fixed, the events go on by themselves.");
     }
 
     /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */
@@ -124,7 +127,9 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
             return late ? whose + " Check that its application runs, and that its calls succeed." : whose;
         }
         return whose + " No relay has offered that consumer in the last " + ConsumerTable.VALIDITY.toMinutes()
-                + " minutes." + (late || channel.quarantined().value() > 0 ? restoreConsumer(parked) : "");
+                + " minutes. A class of that name that now inherits its @Idempotent name takes them over from release 7 on,"
+                + " and logs OUTBOX-383. Otherwise they are stranded, and later events overtake them."
+                + restoreConsumer(parked);
     }
 
     private static String restoreConsumer(ParkingChannel parked) {

@@ -217,6 +217,17 @@ class ParkedEventsTest {
     }
 
     @Test
+    void doctorSaysThatEventsGoOnOnlyIfTheirConsumerRuns() throws SQLException {
+        assertThat(run("doctor").out())
+                .contains("No relay has offered that consumer", "OUTBOX-383", "stranded")
+                .doesNotContain("go on by themselves");
+
+        sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('orders', 'billing', TRUE, NOW())");
+        assertThat(run("doctor").out()).contains("go on by themselves").doesNotContain("stranded");
+    }
+
+    @Test
     void doctorSuspectsNoRenameOnTablesThatRecordNoConsumers() throws SQLException {
         change("skip --yes orders@billing order ann " + COPY);
         sql.update("DELETE FROM outbox_schema WHERE version > 5");

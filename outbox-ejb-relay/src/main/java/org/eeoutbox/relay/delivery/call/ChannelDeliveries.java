@@ -138,11 +138,13 @@ public final class ChannelDeliveries {
 
     /** The copy to park for a consumer, in the queue of an aggregate. */
     OutboxMessage copy(Recipient consumer, Envelope event, Aggregate aggregate) {
+        return copy(consumer, consumer.name(), event, aggregate);
+    }
+
+    /** The same under one of the consumer's names. */
+    OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate) {
         return ParkedCopy.of(
-                Parking.channel(channel.name(), consumer.name()),
-                event,
-                aggregate,
-                purpose(consumer, event.metadata()));
+                Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event.metadata()));
     }
 
     /** The header that says why a consumer gets a copy. */

@@ -156,23 +156,32 @@ public final class CopyDelivery extends Delivery {
                     "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
             return entry.after(new Failure(Verdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
         }
+        if (hold != null && !hold.former().isEmpty() && !request) {
+            Optional<Verdict> instead = new TakenOverCopies(consumer, hold).examine(copy, route);
+            if (instead.isPresent()) {
+                return entry.after(instead.get());
+            }
+        }
         Action action = consumer.call(entry, route, request ? Optional.of(row.id()) : Optional.empty(), watch);
         consumer.logRecovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }
 
     /**
-     * Parks the delivered copy for the consumers that were added for its type after it was parked, and so have none of their own.
-     * Returns false if an operator has removed or changed the copy meanwhile.
+     * Parks the delivered copy for the consumers that were added for its type after it was parked, and so have none of their own,
+     * and for those that had the same former name. Returns false if an operator has removed or changed the copy meanwhile.
      */
     private boolean handOver(EventMetadata event) {
         OutboxMessage message = copy.event().message();
         boolean failsUnknown = channel.settings().unknownTypes() == UnknownTypes.FAIL;
         for (Recipient other : deliveries.recipients()) {
             Hold hold = other.hold();
-            if (hold == null
-                    || other.equals(consumer)
-                    || !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
+            if (hold == null || other.equals(consumer)) {
+                continue;
+            }
+            boolean sharedFormerName = new TakenOverCopies(other, hold).queueOf(copy.event()) != null
+                    && message.headers().containsKey(ParkedCopy.METHOD);
+            if (!sharedFormerName && !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
                 continue;
             }
             String method = other.methodFor(event).orElse(null);

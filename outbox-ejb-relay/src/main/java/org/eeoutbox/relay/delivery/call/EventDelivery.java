@@ -7,6 +7,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
@@ -136,6 +137,41 @@ final class EventDelivery extends Delivery {
                         ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
                         : action;
             }
+        }
+        for (FormerQueue former : hold.former()) {
+            Action action = waitBehindFormer(consumer, hold, former, entry, route);
+            if (action != null) {
+                return action;
+            }
+        }
+        return null;
+    }
+
+    /** Null unless copies under a former name of the consumer must come first. */
+    private @Nullable Action waitBehindFormer(
+            Recipient consumer, Hold hold, FormerQueue former, Entry entry, Route route) {
+        former.refresh(routes.defaultStore());
+        for (Route.Queue queue : route.queues()) {
+            Supplier<OutboxMessage> copy = () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
+            Verdict verdict = former.next(route, queue)
+                    .flatMap(ahead -> former.hold().examine(route, queue, copy))
+                    .orElse(null);
+            if (verdict == null) {
+                continue;
+            }
+            Action action = entry.after(verdict);
+            if (!action.is(Action.Type.PARK)) {
+                return action;
+            }
+            if (former.isInUse()) {
+                return afterParking(entry, former.hold().park(queue.store(), copy.get(), original()));
+            }
+            LocalRow row = row();
+            if (row != null) {
+                row.queues().forget(hold, queue);
+            }
+            OutboxMessage own = channel.copy(consumer, route.event(), queue.aggregate());
+            return afterParking(entry, hold.park(queue.store(), own, original()));
         }
         return null;
     }

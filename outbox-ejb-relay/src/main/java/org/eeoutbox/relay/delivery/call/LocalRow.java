@@ -46,6 +46,11 @@ public final class LocalRow {
         return row.isRetry();
     }
 
+    /** Whether an operator has sent it again, outside its aggregate's order. */
+    boolean isReplay() {
+        return row.isReplay();
+    }
+
     public boolean isClaimed() {
         return claimed;
     }

@@ -42,12 +42,26 @@ public final class Hold {
     private final TypedConsumer consumer;
     private final String channel;
     private final BiConsumer<String, ShardId> wakeRelay;
+    private final boolean present;
+    private final List<FormerQueue> former;
 
     /** The relay is woken by its store's name. */
     public Hold(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay) {
+        this(consumer, consumer.name(), wakeRelay);
+    }
+
+    /** The same under one of the consumer's names. */
+    Hold(TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay) {
         this.consumer = consumer;
-        this.channel = Parking.channel(consumer.channel().name(), consumer.name());
+        this.channel = Parking.channel(consumer.channel().name(), name);
         this.wakeRelay = wakeRelay;
+        this.present = name.equals(consumer.name());
+        this.former = present ? FormerQueue.of(consumer) : List.of();
+    }
+
+    /** The queues of the consumer's former names. */
+    public List<FormerQueue> former() {
+        return former;
     }
 
     /** The channel of the copies. */
@@ -57,7 +71,8 @@ public final class Hold {
 
     /** Whether an event is known to have no queue to wait behind. */
     public boolean isClear(Route route, EmptyQueues queues) {
-        return route.queues().stream().allMatch(queue -> queues.contains(this, queue));
+        return route.queues().stream().allMatch(queue -> queues.contains(this, queue)
+                && former.stream().allMatch(each -> each.isClear(queue, queues)));
     }
 
     /** Whether a scheduled event has to wait for earlier ones that were parked during a pause. Only such an event costs a query. */
@@ -78,7 +93,13 @@ public final class Hold {
                         .collect(toSet());
     }
 
-    private AggregateKey key(Aggregate aggregate) {
+    /** The first copy of a queue, if it has one. */
+    public Optional<EventOrder> first(Route.Queue queue) {
+        return queue.store().parking().get().first(key(queue.aggregate()), 1).stream()
+                .findFirst();
+    }
+
+    AggregateKey key(Aggregate aggregate) {
         return new AggregateKey(channel, aggregate.type(), aggregate.id());
     }
 
@@ -194,7 +215,8 @@ public final class Hold {
         return shard.map(stored -> id);
     }
 
+    /** Under its former name, the consumer had no inbox. */
     private UUID id(OutboxMessage copy) {
-        return CopyId.of(copy, consumer.isIdempotent());
+        return CopyId.of(copy, present && consumer.isIdempotent());
     }
 }

@@ -1,0 +1,66 @@
+package org.eeoutbox.relay.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.CopyDelivery;
+import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.local.LocalDestination;
+import org.eeoutbox.relay.delivery.park.FormerQueue;
+import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.route.Tables;
+
+/** The channels in which a node's consumers have parked under their former names. Filled at the start, and then thread-safe. */
+final class FormerChannels {
+
+    private record Heir(Recipient consumer, FormerQueue queue) {}
+
+    /** One class had one name, and its methods may have inherited several. */
+    private final Map<String, List<Heir>> heirs = new HashMap<>();
+
+    /** Adds those of one channel's consumers, and returns who gets their rows. */
+    Map<String, LocalDestination.Consumers> add(ChannelDeliveries events, DeliveryEngine.Defaults defaults) {
+        Map<String, List<Heir>> added = new HashMap<>();
+        for (Recipient consumer : events.recipients()) {
+            Hold hold = consumer.hold();
+            for (FormerQueue queue : hold == null ? List.<FormerQueue>of() : hold.former()) {
+                added.computeIfAbsent(queue.hold().channel(), channel -> new ArrayList<>())
+                        .add(new Heir(consumer, queue));
+            }
+        }
+        added.keySet().removeAll(defaults.relayed());
+        heirs.putAll(added);
+        Map<String, LocalDestination.Consumers> consumers = new HashMap<>();
+        added.forEach((channel, all) -> consumers.put(channel, consumers(events, all, defaults.source())));
+        return consumers;
+    }
+
+    private static LocalDestination.Consumers consumers(ChannelDeliveries events, List<Heir> all, String source) {
+        return new LocalDestination.Consumers(
+                row -> new CopyDelivery(events, taking(all, row.event()), row, source, recorded -> true),
+                copy -> CopyDelivery.whyUnknown(taking(all, copy).consumer(), copy),
+                () -> all.stream().anyMatch(each -> each.queue().isInUse() || each.consumer().isPaused()),
+                /* batches= */ false);
+    }
+
+    private static Recipient taking(List<Heir> all, OutboxEvent copy) {
+        return all.stream()
+                .map(Heir::consumer)
+                .filter(each -> CopyDelivery.whyUnknown(each.consumer(), copy).isEmpty())
+                .findFirst()
+                .orElse(all.get(0).consumer());
+    }
+
+    Set<String> names() {
+        return Set.copyOf(heirs.keySet());
+    }
+
+    /** Finds out which of the names other deployments have. May block. */
+    void refresh(Tables defaultStore) {
+        heirs.values().forEach(all -> all.forEach(each -> each.queue().refresh(defaultStore)));
+    }
+}

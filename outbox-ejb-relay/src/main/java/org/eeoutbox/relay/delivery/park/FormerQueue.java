@@ -1,0 +1,163 @@
+package org.eeoutbox.relay.delivery.park;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.route.Tables;
+
+/**
+ * The copies that a release up to 5 has parked for a consumer, under the name that it had then. Thread-safe.
+ *
+ * <p>The copies stay on their channel, where that release finds them after a rollback. While a deployment has the former name, it
+ * delivers them, and a later event of their aggregate joins them. Afterwards this node delivers them, and a later event waits for
+ * them under the present name, where release 6 finds it.
+ *
+ * <p>Release 6 has ignored these copies, so it may have processed later events. Such a copy is overtaken, and nothing waits for it.
+ */
+public final class FormerQueue {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
+    private static final Duration REFRESH = Duration.ofSeconds(5);
+    private static final int MAX_COMPARED = 1_000;
+
+    private final TypedConsumer consumer;
+    private final String name;
+    private final Hold hold;
+    private final AtomicLong refreshAt = new AtomicLong(System.nanoTime());
+
+    /** Whether each store has copies, by its name. None are added unless a deployment has the name. */
+    private final Map<String, Boolean> hasCopies = new ConcurrentHashMap<>();
+
+    private volatile boolean inUse = true;
+    private volatile Optional<ConsumerLog> logged = Optional.empty();
+
+    private FormerQueue(TypedConsumer consumer, String name) {
+        this.consumer = consumer;
+        this.name = name;
+        // This node parks there only while its relay leaves the channel alone.
+        this.hold = new Hold(consumer, name, (store, shard) -> {});
+    }
+
+    static List<FormerQueue> of(TypedConsumer consumer) {
+        return consumer.formerNames().stream()
+                .map(name -> new FormerQueue(consumer, name))
+                .toList();
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Hold hold() {
+        return hold;
+    }
+
+    /** Whether a deployment has the name, or that is not known yet. */
+    public boolean isInUse() {
+        return inUse;
+    }
+
+    /** Asks the default store every few seconds whether the name is in use. May block. */
+    public void refresh(Tables store) {
+        long now = System.nanoTime();
+        long due = refreshAt.get();
+        if (now - due < 0 || !refreshAt.compareAndSet(due, now + REFRESH.toNanos())) {
+            return;
+        }
+        try {
+            boolean wasInUse = inUse;
+            inUse = store.parking().get().isOffered(hold.channel());
+            hasCopies.values().removeIf(found -> found || inUse || wasInUse);
+            ConsumerLog state = inUse ? ConsumerLog.FORMER_NAME_IN_USE : ConsumerLog.TAKES_OVER;
+            if (!logged.equals(Optional.of(state)) && hasCopies(store)) {
+                logged = Optional.of(state);
+                state.log(null, consumer.name(), consumer.channel().name(), name);
+            }
+        } catch (RuntimeException e) {
+            // An outage is reported by those who need the tables.
+            LOG.log(System.Logger.Level.DEBUG, "Could not look for the consumer's former name.", e);
+        }
+    }
+
+    private boolean hasCopies(Tables store) {
+        Boolean found = hasCopies.get(store.name());
+        if (found == null) {
+            found = store.parking().get().hasCopies(hold.channel());
+            hasCopies.put(store.name(), found);
+        }
+        return found;
+    }
+
+    private boolean mayHaveCopies(Tables store) {
+        return inUse || hasCopies(store);
+    }
+
+    boolean isClear(Route.Queue queue, EmptyQueues queues) {
+        return !mayHaveCopies(queue.store()) || queues.contains(hold, queue);
+    }
+
+    /** The first of an aggregate's copies that is still to take effect in its turn. */
+    public Optional<EventOrder> next(Route route, Route.Queue queue) {
+        if (!mayHaveCopies(queue.store())) {
+            return Optional.empty();
+        }
+        List<EventOrder> copies = copies(queue);
+        // Another application may have a consumer with that name.
+        if (copies.isEmpty() || (inUse && copies.stream().noneMatch(this::isForOwnMethod))) {
+            return Optional.empty();
+        }
+        long reached = reached(route, copies.get(0), copies);
+        return copies.stream().filter(copy -> sequence(copy) >= reached).findFirst();
+    }
+
+    /** Whether the consumer has received a later event of the copy's aggregate, and has not processed the copy's own. */
+    public boolean isOvertaken(Route route, Route.Queue queue, OutboxMessage message) {
+        EventOrder copy = new EventOrder(message.headers());
+        return message.ordered()
+                && sequence(copy) < reached(route, copy, copies(queue))
+                && !consumer.hasProcessed(route.event().metadata(), route.scope());
+    }
+
+    /**
+     * The sequence of the latest event that has passed the copies. After an event has failed, the inbox has its predecessor's
+     * sequence, which shows nothing if that predecessor is one of the copies.
+     */
+    private long reached(Route route, EventOrder any, List<EventOrder> copies) {
+        OptionalLong last = route.admitted()
+                ? consumer.lastSequence(ParkedCopy.metadata(any.headers()), route.scope())
+                : OptionalLong.empty();
+        if (last.isEmpty()) {
+            return Long.MIN_VALUE;
+        }
+        boolean onlyExpected = copies.stream()
+                .anyMatch(copy -> sequence(copy) == last.getAsLong()
+                        && !consumer.hasProcessed(ParkedCopy.metadata(copy.headers()), route.scope()));
+        return onlyExpected ? Long.MIN_VALUE : last.getAsLong();
+    }
+
+    private List<EventOrder> copies(Route.Queue queue) {
+        Parking parking = queue.store().parking().get();
+        return parking.first(hold.key(queue.aggregate()), MAX_COMPARED);
+    }
+
+    private boolean isForOwnMethod(EventOrder copy) {
+        return consumer.hasMethod(copy.headers().getOrDefault(ParkedCopy.METHOD, ""));
+    }
+
+    /** Nothing shows that a copy without a sequence has been overtaken. */
+    private static long sequence(EventOrder copy) {
+        return copy.position().map(Position::sequence).orElse(Long.MAX_VALUE);
+    }
+}
