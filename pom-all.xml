@@ -29,6 +29,7 @@
     <module>integration-tests/in-process/event-classes</module>
     <module>integration-tests/in-process/reprocess</module>
     <module>integration-tests/manual</module>
+    <module>integration-tests/mutate</module>
     <module>integration-tests/releases</module>
     <module>integration-tests/servers/enterprise</module>
     <module>integration-tests/servers/liberty</module>

@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>Amqp*IT, KafkaChannelIT</it.smoke>
+    <it.smoke>Amqp*IT, KafkaChannelIT, JmsLoopbackIT</it.smoke>
     <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
