@@ -56,7 +56,6 @@ public final class CopyDelivery extends Delivery {
             String source,
             Predicate<Failure> honoured) {
         super(
-                deliveries.pauseCheck(),
                 deliveries.whole(Source.PARKED_COPY, copy),
                 deliveries.entries(List.of(consumer), Source.PARKED_COPY, copy),
                 copy);
@@ -114,7 +113,15 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
+    protected void runEnded() {
+        deliveries.pauseCheck().ran(this);
+    }
+
+    @Override
     protected boolean giveTurns(Watch watch) {
+        if (!deliveries.pauseCheck().admits(this)) {
+            return true;
+        }
         Entry entry = entries().get(0);
         try {
             if (consumer.isPaused() || !copy.isUnchanged()) {

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Delivery implements Affinity {
 
-    private final PauseCheck pauses;
     private final Entry whole;
     private final List<Entry> entries;
     private final @Nullable LocalRow row;
@@ -31,8 +30,7 @@ public abstract class Delivery implements Affinity {
      * @param whole counts the failures that are no consumer's, such as an unreadable message
      * @param row null for a broker's message
      */
-    protected Delivery(PauseCheck pauses, Entry whole, List<Entry> entries, @Nullable LocalRow row) {
-        this.pauses = pauses;
+    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row) {
         this.whole = whole;
         this.entries = entries;
         this.row = row;
@@ -50,17 +48,19 @@ public abstract class Delivery implements Affinity {
         running = true;
         if (awaited
                 && whole.awaitsTurn()
-                && pauses.admits(this)
                 && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
             return Action.RELEASED;
         }
         running = false;
-        pauses.ran(this);
+        runEnded();
         return isDelivered() ? Action.DELIVERED : combined(System.nanoTime());
     }
 
     /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */
     protected abstract boolean giveTurns(Watch watch);
+
+    /** Follows each run, unless the event was taken away. */
+    protected void runEnded() {}
 
     private Action combined(long now) {
         Tables needed = store();

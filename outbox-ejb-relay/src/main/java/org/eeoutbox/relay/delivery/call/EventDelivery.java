@@ -35,9 +35,7 @@ final class EventDelivery extends Delivery {
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
-        super(
-                channel.pauseCheck(),
-                channel.whole(sourceOf(row), row),
+        super(channel.whole(sourceOf(row), row),
                 channel.entries(channel.recipients(), sourceOf(row), row),
                 row);
         this.channel = channel;
@@ -55,7 +53,15 @@ final class EventDelivery extends Delivery {
     }
 
     @Override
+    protected void runEnded() {
+        channel.pauseCheck().ran(this);
+    }
+
+    @Override
     protected boolean giveTurns(Watch watch) {
+        if (!channel.pauseCheck().admits(this)) {
+            return true;
+        }
         if (channel.isPaused()) {
             // A message waits in memory. A row is released, and is not claimed again until the pause ends.
             whole().after(Verdict.NotCalled.PAUSED);
