@@ -12,6 +12,9 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
@@ -98,8 +101,20 @@ public final class TestLogFiles implements TestExecutionListener {
             PrintStream stream = new PrintStream(redirection, true, UTF_8);
             System.setOut(stream);
             System.setErr(stream);
+            renewConsoleHandlers();
         }
         return redirection;
+    }
+
+    /** If something has logged while the tests were discovered, the root logger's handler has the earlier stream. */
+    private static void renewConsoleHandlers() {
+        Logger root = Logger.getLogger("");
+        for (Handler handler : root.getHandlers()) {
+            if (handler instanceof ConsoleHandler) {
+                root.removeHandler(handler);
+                root.addHandler(new ConsoleHandler());
+            }
+        }
     }
 
     /** A file stays open until the next class starts, so that it also gets the last lines of background threads. */
