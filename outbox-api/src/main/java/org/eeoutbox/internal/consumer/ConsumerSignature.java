@@ -111,7 +111,8 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
         Optional<String> name = idempotentName();
         return name.isPresent()
                 && Stream.<AnnotatedElement>concat(Stream.of(method(), method().getDeclaringClass()), heirs())
-                        .noneMatch(each -> idempotent(each, 2).map(Idempotent::value).equals(name));
+                        .noneMatch(each ->
+                                idempotent(each, 2).map(Idempotent::value).equals(name));
     }
 
     /** As in CDI, a stereotype or another binding may carry it. */

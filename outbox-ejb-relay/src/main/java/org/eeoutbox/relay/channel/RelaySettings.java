@@ -111,7 +111,8 @@ public record RelaySettings(
         return limit.is("off") ? Duration.ZERO : limit.duration();
     }
 
-    private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels, Map<String, List<String>> formerNames) {
+    private static Map<String, RelayConfig.Policy> policies(
+            ConfigReader settings, Set<String> channels, Map<String, List<String>> formerNames) {
         Map<String, RelayConfig.Policy> policies = new TreeMap<>();
         for (String channel : channels) {
             List<String> names = new ArrayList<>(List.of(channel));
@@ -124,7 +125,8 @@ public record RelaySettings(
             RelayConfig.Policy policy = new RelayConfig.Policy(
                     skips(settings, having.apply(Setting.CHANNEL_ON_QUARANTINE)),
                     maxRate.is("off") ? 0 : maxRate.number(),
-                    settings.get(Setting.CHANNEL_ROLLOUT, having.apply(Setting.CHANNEL_ROLLOUT)).number());
+                    settings.get(Setting.CHANNEL_ROLLOUT, having.apply(Setting.CHANNEL_ROLLOUT))
+                            .number());
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
                 names.forEach(name -> policies.put(name, policy));
             }

@@ -78,7 +78,8 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return ofChannel.stream()
                 .filter(each -> each.consumerName().equals(consumer))
                 .flatMap(each -> each.signature.formerName().stream())
-                .filter(former -> ofChannel.stream().noneMatch(each -> each.consumerName().equals(former)))
+                .filter(former ->
+                        ofChannel.stream().noneMatch(each -> each.consumerName().equals(former)))
                 .distinct()
                 .sorted()
                 .toList();

@@ -43,7 +43,9 @@ final class FormerChannels {
         return new LocalDestination.Consumers(
                 row -> new CopyDelivery(events, taking(all, row.event()), row, source, recorded -> true),
                 copy -> CopyDelivery.whyUnknown(taking(all, copy).consumer(), copy),
-                () -> all.stream().anyMatch(each -> each.queue().isInUse() || each.consumer().isPaused()),
+                () -> all.stream()
+                        .anyMatch(each ->
+                                each.queue().isInUse() || each.consumer().isPaused()),
                 /* batches= */ false);
     }
 

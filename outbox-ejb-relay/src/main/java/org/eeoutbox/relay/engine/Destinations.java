@@ -67,6 +67,10 @@ public record Destinations(
     /** The same with a further reason to keep events, which comes before the others. */
     public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
         return new Destinations(
-                byChannel, consumers, types, formerChannels, event -> first.apply(event).or(() -> whyKept.apply(event)));
+                byChannel,
+                consumers,
+                types,
+                formerChannels,
+                event -> first.apply(event).or(() -> whyKept.apply(event)));
     }
 }

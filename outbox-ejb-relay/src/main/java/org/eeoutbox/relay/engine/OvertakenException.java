@@ -10,8 +10,10 @@ public final class OvertakenException extends OutboxException {
     private static final long serialVersionUID = 1L;
 
     public OvertakenException(String consumer, String formerName) {
-        super("It was parked under the former name '" + formerName + "' of the consumer '" + consumer
-                + "', which has since received later events of its aggregate. Republish it if it may still take effect,"
-                + " or else discard it.", null);
+        super(
+                "It was parked under the former name '" + formerName + "' of the consumer '" + consumer
+                        + "', which has since received later events of its aggregate. Republish it if it may still take effect,"
+                        + " or else discard it.",
+                null);
     }
 }

@@ -114,7 +114,8 @@ public class IdempotentInterceptor {
             deliveries.add(method.consumer(), Kind.FAILED);
             throw e;
         }
-        Callable<Object> step = () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), scope, work);
+        Callable<Object> step =
+                () -> tenantsInbox.process(event, origin.get().metadata(), method.consumer(), scope, work);
         return mustEnter ? tenants.enter(origin.get(), step) : step.call();
     }
 

@@ -83,7 +83,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public void skip(EventMetadata event, String channel, String consumer) {
-        Attributes.read(event).ifPresent(received -> inbox.skip(received, event, consumer, scopes.of(consumer, channel)));
+        Attributes.read(event)
+                .ifPresent(received -> inbox.skip(received, event, consumer, scopes.of(consumer, channel)));
     }
 
     @Override
@@ -121,8 +122,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
         note(event, channel, consumer, (table, position) -> table.advance(position, position.sequence()));
     }
 
-    private void note(EventMetadata event, String channel, String consumer, BiConsumer<ScopedInbox, ReceivedEvent.Position> what) {
-        identify(event).ifPresent(received -> inbox.note(received, event, consumer, scopes.of(consumer, channel), what));
+    private void note(
+            EventMetadata event,
+            String channel,
+            String consumer,
+            BiConsumer<ScopedInbox, ReceivedEvent.Position> what) {
+        identify(event)
+                .ifPresent(received -> inbox.note(received, event, consumer, scopes.of(consumer, channel), what));
     }
 
     /** Empty if the inbox can never process the event. */

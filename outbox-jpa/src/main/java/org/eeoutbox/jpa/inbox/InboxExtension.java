@@ -164,7 +164,8 @@ public class InboxExtension implements Extension {
             if (consumer != null) {
                 InboxSettings settings = new InboxSettings(config);
                 attempt(ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
-                if (!consumers().contains(consumer) && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
+                if (!consumers().contains(consumer)
+                        && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
                             + consumers() + "); it has an effect only on calls of Inbox.process with that name.");
                 }
@@ -221,7 +222,8 @@ public class InboxExtension implements Extension {
         for (ConsumerSignature method : signatures()) {
             method.formerName()
                     .filter(former -> !current.contains(former))
-                    .ifPresent(former -> names.computeIfAbsent(method.idempotentName().orElseThrow(), any -> new TreeSet<>())
+                    .ifPresent(former -> names.computeIfAbsent(
+                                    method.idempotentName().orElseThrow(), any -> new TreeSet<>())
                             .add(former));
         }
         return names;

@@ -28,7 +28,8 @@ final class KeyScopes {
 
     KeyScopes(Collection<ConsumerSignature> methods) {
         methods.stream()
-                .filter(each -> !each.channels().isEmpty() && each.idempotentName().isPresent())
+                .filter(each ->
+                        !each.channels().isEmpty() && each.idempotentName().isPresent())
                 .collect(groupingBy(each -> each.idempotentName().orElseThrow()))
                 .forEach(this::add);
     }

@@ -83,13 +83,14 @@ public class TransactionalInbox implements Inbox {
 
     /** The same for an event whose attributes may be known. */
     <E extends Exception> Outcome process(
-            ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, KeyScope scope, Work<E> work) throws E {
+            ReceivedEvent event, Optional<EventMetadata> metadata, String consumer, KeyScope scope, Work<E> work)
+            throws E {
         return process(event, metadata, consumer, scope, Optional.empty(), work);
     }
 
     /** The same at an operator's request, whose own key decides instead of the event's key and order. */
-    <E extends Exception> void reprocess(ReceivedEvent event, CurrentDelivery call, String consumer, KeyScope scope, Work<E> work)
-            throws E {
+    <E extends Exception> void reprocess(
+            ReceivedEvent event, CurrentDelivery call, String consumer, KeyScope scope, Work<E> work) throws E {
         process(event, Optional.of(call.metadata()), consumer, scope, call.request(), work);
     }
 
@@ -110,7 +111,13 @@ public class TransactionalInbox implements Inbox {
             if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
                 Recipient current = Recipient.current(stores, consumer);
                 Delivery<E> delivery = new Delivery<>(
-                        event, metadata.map(current::of).orElse(current), consumer, scope, request, Batch.current(), work);
+                        event,
+                        metadata.map(current::of).orElse(current),
+                        consumer,
+                        scope,
+                        request,
+                        Batch.current(),
+                        work);
                 return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
@@ -146,7 +153,8 @@ public class TransactionalInbox implements Inbox {
     boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
         Recipient recipient = Recipient.current(stores, consumer).of(metadata);
         return ownTransaction.call(() -> {
-            Arrival arrival = table(recipient, consumer, scope, Batch.current()).receive(event, Optional.empty(), recipient.tenant());
+            Arrival arrival = table(recipient, consumer, scope, Batch.current())
+                    .receive(event, Optional.empty(), recipient.tenant());
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
@@ -182,14 +190,23 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** Changes the order check of an event's aggregate in a transaction of its own, unless the order is ignored. */
-    void note(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope, BiConsumer<ScopedInbox, Position> what) {
+    void note(
+            ReceivedEvent event,
+            EventMetadata metadata,
+            String consumer,
+            KeyScope scope,
+            BiConsumer<ScopedInbox, Position> what) {
         if (event.position().isPresent() && settings.order(consumer) != OrderPolicy.IGNORE) {
             note(event, Recipient.current(stores, consumer).of(metadata), consumer, scope, what);
         }
     }
 
     private void note(
-            ReceivedEvent event, Recipient recipient, String consumer, KeyScope scope, BiConsumer<ScopedInbox, Position> what) {
+            ReceivedEvent event,
+            Recipient recipient,
+            String consumer,
+            KeyScope scope,
+            BiConsumer<ScopedInbox, Position> what) {
         recipient
                 .position(event)
                 .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
@@ -268,7 +285,8 @@ public class TransactionalInbox implements Inbox {
 
     private ScopedInbox table(Recipient recipient, String consumer, KeyScope scope, Optional<Batch> batch) {
         int timeout = batch.map(Batch::lockTimeoutSeconds).orElse(0);
-        return new ScopedInbox(new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer), scope);
+        return new ScopedInbox(
+                new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer), scope);
     }
 
     /** A key must not stay without its effect, also if the caller of a failed call commits. */

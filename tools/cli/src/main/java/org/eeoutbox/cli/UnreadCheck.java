@@ -86,7 +86,8 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                         "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
             case DEGRADED ->
                 Optional.of(Finding.warning(
-                        problem, findCause(channel, offered) + parked.map(" "::concat).orElse("")));
+                        problem,
+                        findCause(channel, offered) + parked.map(" "::concat).orElse("")));
             case EXTERNAL ->
                 channel.lag().compareTo(MAX_EXTERNAL_LAG) > 0
                         ? Optional.of(

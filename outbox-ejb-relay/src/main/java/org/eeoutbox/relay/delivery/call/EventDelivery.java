@@ -158,14 +158,16 @@ final class EventDelivery extends Delivery {
             Recipient consumer, Hold hold, FormerQueue former, Entry entry, Route route) {
         former.refresh(routes.defaultStore());
         for (Route.Queue queue : route.queues()) {
-            Supplier<OutboxMessage> copy = () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
+            Supplier<OutboxMessage> copy =
+                    () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
             Verdict verdict = former.next(route, queue)
                     .flatMap(ahead -> former.hold().examine(route, queue, copy))
                     .orElse(null);
             if (verdict == null) {
                 continue;
             }
-            Action action = entry.after(verdict);
+            boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isPaused());
+            Action action = entry.after(stuck ? Verdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
             if (!action.is(Action.Type.PARK)) {
                 return action;
             }

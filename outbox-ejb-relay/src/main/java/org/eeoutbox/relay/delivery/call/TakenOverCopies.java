@@ -35,7 +35,8 @@ record TakenOverCopies(Recipient consumer, Hold hold) {
     Optional<Verdict> examine(LocalRow copy, Route route) {
         OutboxMessage message = copy.event().message();
         FormerQueue own = queueOf(copy.event());
-        Route.Queue queue = new Route.Queue(copy.store(), new Aggregate(message.aggregateType(), message.aggregateId()));
+        Route.Queue queue =
+                new Route.Queue(copy.store(), new Aggregate(message.aggregateType(), message.aggregateId()));
         boolean inTurn = message.ordered() && !copy.isReplay() && route.admitted();
         if (inTurn && followsAnother(own, route, queue, new EventOrder(message.headers()))) {
             Exception reason = new RetryAfterException(
@@ -60,7 +61,8 @@ record TakenOverCopies(Recipient consumer, Hold hold) {
     /** Where the events do not show their order, a former name's copies come before those of the present one. */
     private boolean followsAnother(@Nullable FormerQueue own, Route route, Route.Queue queue, EventOrder copy) {
         for (FormerQueue other : hold.former()) {
-            EventOrder next = other.equals(own) ? null : other.next(route, queue).orElse(null);
+            EventOrder next =
+                    other.equals(own) ? null : other.next(route, queue).orElse(null);
             if (next != null && (own == null ? !copy.arrivedBefore(next) : next.arrivedBefore(copy))) {
                 return true;
             }
@@ -72,7 +74,8 @@ record TakenOverCopies(Recipient consumer, Hold hold) {
     private boolean wasTakenByItself(OutboxMessage copy) {
         String taker = copy.headers().get(ParkedCopy.TAKEN_BY);
         List<FormerQueue> former = hold.former();
-        return consumer.name().equals(taker) || former.stream().anyMatch(each -> each.name().equals(taker));
+        return consumer.name().equals(taker)
+                || former.stream().anyMatch(each -> each.name().equals(taker));
     }
 
     private static boolean isForConsumer(OutboxMessage copy) {

@@ -71,8 +71,9 @@ public final class Hold {
 
     /** Whether an event is known to have no queue to wait behind. */
     public boolean isClear(Route route, EmptyQueues queues) {
-        return route.queues().stream().allMatch(queue -> queues.contains(this, queue)
-                && former.stream().allMatch(each -> each.isClear(queue, queues)));
+        return route.queues().stream()
+                .allMatch(queue ->
+                        queues.contains(this, queue) && former.stream().allMatch(each -> each.isClear(queue, queues)));
     }
 
     /** Whether a scheduled event has to wait for earlier ones that were parked during a pause. Only such an event costs a query. */

@@ -170,7 +170,9 @@ public class FormerNameTest {
     }
 
     private static void awaitEffects(String... effects) {
-        eventually().until(() -> Effects.all().size() >= effects.length && unpublished().isEmpty());
+        eventually()
+                .until(() ->
+                        Effects.all().size() >= effects.length && unpublished().isEmpty());
         assertThat(Effects.all()).containsExactly(effects);
     }
 
@@ -282,8 +284,14 @@ public class FormerNameTest {
         ChannelExtension plan = beans.select(ChannelExtension.class).get();
         assertThat(plan.registry(beans).channel("payments").consumers())
                 .singleElement()
-                .satisfies(billing -> assertThat(billing.policy().attempts().minDelay()).hasMillis(2));
-        assertThat(plan.settings().orElseThrow().relay().policies().get("payments@billing").maxRate())
+                .satisfies(billing ->
+                        assertThat(billing.policy().attempts().minDelay()).hasMillis(2));
+        assertThat(plan.settings()
+                        .orElseThrow()
+                        .relay()
+                        .policies()
+                        .get("payments@billing")
+                        .maxRate())
                 .isEqualTo(9000);
         assertThat(plan.registry(beans).channel("orders").consumers().get(0).rejectsGaps())
                 .isTrue();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Inbox;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "mp.messaging.incoming.west.connector=outbox-kafka",
             "mp.messaging.incoming.north.connector=outbox-kafka",
             "mp.messaging.incoming.south.connector=outbox-kafka",
+            "outbox.consumer.north.on-failure=park",
             "outbox.consumer.reports.batch-size=5",
             "outbox.inbox.projection.order=reject"
         })
@@ -109,6 +111,30 @@ public class InheritedNameTest {
             @Override
             public void east(Paid event) {
                 super.east(new Paid(event.name().strip()));
+            }
+        }
+
+        /** The outbox leaves these to Reactive Messaging. */
+        public interface Untyped {
+            @Idempotent("untyped")
+            void on(@EventId String id);
+        }
+
+        @ApplicationScoped
+        public static class Left implements Untyped {
+            @Override
+            @Incoming("left")
+            public void on(@EventId String id) {
+                Effects.add("left");
+            }
+        }
+
+        @ApplicationScoped
+        public static class Right implements Untyped {
+            @Override
+            @Incoming("right")
+            public void on(@EventId String id) {
+                Effects.add("right");
             }
         }
 
@@ -185,8 +211,10 @@ public class InheritedNameTest {
                             .mapToObj(sequence -> channel + " a" + sequence)
                             .toList());
         }
-        assertThat(Effects.strings("SELECT DISTINCT consumer FROM outbox_inbox")).containsExactly("projection");
-        assertThat(counts.consumers()).containsExactlyInAnyOrder("projection", "written", "regions", "original");
+        assertThat(Effects.strings("SELECT DISTINCT consumer FROM outbox_inbox"))
+                .containsExactly("projection");
+        assertThat(counts.consumers())
+                .containsExactlyInAnyOrder("projection", "written", "regions", "untyped", "original");
     }
 
     @Test
@@ -205,6 +233,16 @@ public class InheritedNameTest {
         deliver("south", paid(1), paid(1));
 
         assertThat(Effects.all()).containsExactly("original", "copy");
+    }
+
+    @Test
+    void methodsThatReactiveMessagingCallsAreSeparateToo() {
+        for (int delivery = 0; delivery < 2; delivery++) {
+            beans.select(App.Left.class).get().on("17");
+            beans.select(App.Right.class).get().on("17");
+        }
+
+        assertThat(Effects.all()).containsExactly("left", "right");
     }
 
     @Test
@@ -258,7 +296,8 @@ public class InheritedNameTest {
                 id);
         if (processed) {
             // The stored form of this id's key on the channel 'east'.
-            Effects.update("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('regions', 'channel:89c28fd4-48ae-3031-9527-245f61271856')");
+            Effects.update(
+                    "INSERT INTO outbox_inbox (consumer, event_id) VALUES ('regions', 'channel:89c28fd4-48ae-3031-9527-245f61271856')");
         }
         deliver("east", paid(1), paid(1));
 
