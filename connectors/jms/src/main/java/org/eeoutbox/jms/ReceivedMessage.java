@@ -18,20 +18,20 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.HeaderValues;
-import org.eeoutbox.internal.connector.SharedTransaction;
+import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a JMS message that other threads can read. */
 final class ReceivedMessage
-        implements Message<Object>, EventMetadata, Envelope.Carrier, Assignment.Member, SharedTransaction.Member {
+        implements Message<Object>, EventMetadata, Envelope.Carrier, Assignment.Member, ReceiveTransaction.Member {
 
     private final Map<String, String> properties = new HashMap<>();
     private final @Nullable Object payload;
     private final int deliveries;
     private final Assignment assignment;
-    private final SharedTransaction transaction;
+    private final ReceiveTransaction transaction;
     private final BiConsumer<ReceivedMessage, Boolean> acked;
     private final AtomicBoolean responded = new AtomicBoolean();
 
@@ -39,7 +39,7 @@ final class ReceivedMessage
     ReceivedMessage(
             jakarta.jms.Message message,
             Assignment assignment,
-            SharedTransaction transaction,
+            ReceiveTransaction transaction,
             BiConsumer<ReceivedMessage, Boolean> acked)
             throws JMSException {
         this.payload = Bodies.read(message);
@@ -98,7 +98,7 @@ final class ReceivedMessage
     }
 
     @Override
-    public SharedTransaction transaction() {
+    public ReceiveTransaction transaction() {
         return transaction;
     }
 

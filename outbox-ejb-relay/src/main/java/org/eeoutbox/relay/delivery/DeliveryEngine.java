@@ -92,6 +92,7 @@ public final class DeliveryEngine {
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
     private final List<ServedConsumer> served = new ArrayList<>();
     private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
+    private final FormerChannels former = new FormerChannels();
     private final Pauses pauses;
     private volatile boolean stopping;
 
@@ -130,6 +131,9 @@ public final class DeliveryEngine {
                     /* batches= */ true);
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
+        former.add(events, defaults)
+                .forEach((name, consumers) -> destinations.put(
+                        name, new LocalDestination(name, scheduler, gate, consumers, routes.defaultStore())));
         for (Recipient consumer : events.recipients()) {
             String own = Parking.channel(channel, consumer.name());
             // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
@@ -165,6 +169,16 @@ public final class DeliveryEngine {
         pausing.forEach(subscriber -> subscriber.awaitCommit(deadline));
     }
 
+    /** The channels in which the consumers have parked under their former names. */
+    public Set<String> formerChannels() {
+        return former.names();
+    }
+
+    /** Takes those channels over, unless another deployment has the name. Blocks while the database does. */
+    public void refreshFormerChannels() {
+        former.refresh(routes.defaultStore());
+    }
+
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
     public void observe(CallObserver observer) {
         observers.add(observer);
@@ -190,6 +204,7 @@ public final class DeliveryEngine {
                         : brokers.byChannel().apply(channel),
                 List.copyOf(served),
                 Map.copyOf(types),
+                former.names(),
                 event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
     }
 

@@ -94,6 +94,7 @@ final class Publishing {
         delivery.map(DeliveryEngine::consumers)
                 .orElse(Map.of())
                 .forEach((channel, all) -> all.forEach(name -> names.add(Parking.channel(channel, name))));
+        delivery.ifPresent(engine -> names.addAll(engine.formerChannels()));
         names.removeAll(plan.channels());
         return names;
     }
@@ -185,6 +186,7 @@ final class Publishing {
         vitals.beat(() -> {
             if (!pace.isFailing()) {
                 beforePoll.run();
+                delivery.ifPresent(DeliveryEngine::refreshFormerChannels);
             }
             stores.tick(pace.isDue());
         });

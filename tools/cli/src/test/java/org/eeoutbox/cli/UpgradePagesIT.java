@@ -80,10 +80,17 @@ class UpgradePagesIT {
         open(NEWEST);
         UUID pending = shop.fire("1", "{}");
 
+        UUID whole = shop.fire("2", "{\"total\":5}");
+
         shop.drain();
         run(OPERATOR);
 
-        assertThat(shop.published()).containsExactly(pending);
+        assertThat(shop.published()).containsExactlyInAnyOrder(pending, whole);
+        assertThat(database.sql(OPERATOR, blocks.remove())).singleElement().asString().startsWith(pending.toString());
+        UUID discarded = shop.schedule("3");
+        database.outboxctl(OPERATOR, "discard", whole.toString(), "--reason", "refused");
+        database.outboxctl(OPERATOR, "discard", discarded.toString(), "--reason", "done");
+        assertThat(database.sql(OPERATOR, blocks.remove())).singleElement().asString().startsWith(discarded + " discard orders");
         assertThat(blocks).as("blocks that the test did not run").isEmpty();
     }
 

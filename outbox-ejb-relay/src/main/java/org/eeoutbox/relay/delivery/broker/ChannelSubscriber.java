@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.connector.SharedTransaction;
+import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -113,12 +113,12 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return settings.channel();
     }
 
-    /** Has a connector with a {@link SharedTransaction} stop receiving. {@link #awaitCommit} must follow. */
+    /** Has a connector with a {@link ReceiveTransaction} stop receiving. {@link #awaitCommit} must follow. */
     public void prepareForPause() {
-        beginDrain(SharedTransaction::drainForPause);
+        beginDrain(ReceiveTransaction::drainForPause);
     }
 
-    /** Lets the messages of a {@link SharedTransaction} finish, until one fails or at most until a {@link System#nanoTime()}. */
+    /** Lets the messages of a {@link ReceiveTransaction} finish, until one fails or at most until a {@link System#nanoTime()}. */
     public void awaitCommit(long deadline) {
         try {
             drain.await(deadline);
@@ -128,16 +128,16 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     /**
-     * No longer retries events or reports failures. Once a {@link SharedTransaction} has ended, it also requests nothing more, and
+     * No longer retries events or reports failures. Once a {@link ReceiveTransaction} has ended, it also requests nothing more, and
      * starts only the events that lie before started ones.
      */
     public void stop() {
-        CompletionStage<?> drained = beginDrain(SharedTransaction::drainForStop);
+        CompletionStage<?> drained = beginDrain(ReceiveTransaction::drainForStop);
         stopped = true;
         drained.thenRun(window::stop);
     }
 
-    private CompletionStage<?> beginDrain(Function<SharedTransaction, CompletionStage<?>> how) {
+    private CompletionStage<?> beginDrain(Function<ReceiveTransaction, CompletionStage<?>> how) {
         CompletionStage<?> drained = drain.begin(how);
         if (window.hasFailures()) {
             drain.giveUp();

@@ -7,27 +7,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.internal.connector.SharedTransaction;
+import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time before a pause or a stop in which a subscriber finishes the messages of a {@link SharedTransaction}, so that it can
+ * The time before a pause or a stop in which a subscriber finishes the messages of a {@link ReceiveTransaction}, so that it can
  * commit. With any other connector it ends as soon as it begins. Thread-safe.
  */
 final class TransactionDrain {
 
-    private volatile @Nullable SharedTransaction transaction;
+    private volatile @Nullable ReceiveTransaction transaction;
     private volatile CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
     void received(Message<?> message) {
-        if (message instanceof SharedTransaction.Member member) {
+        if (message instanceof ReceiveTransaction.Member member) {
             transaction = member.transaction();
         }
     }
 
     /** The result completes when the transaction has ended, or the drain is given up. */
-    CompletionStage<?> begin(Function<SharedTransaction, CompletionStage<?>> drain) {
-        SharedTransaction known = transaction;
+    CompletionStage<?> begin(Function<ReceiveTransaction, CompletionStage<?>> drain) {
+        ReceiveTransaction known = transaction;
         if (known != null) {
             ended = drain.apply(known).toCompletableFuture().copy();
         }

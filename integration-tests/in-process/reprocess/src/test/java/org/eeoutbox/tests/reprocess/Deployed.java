@@ -129,6 +129,12 @@ abstract class Deployed {
     }
 
     Node startNode(Link link) {
+        Node node = startWithoutHeartbeats(link);
+        node.startHeartbeats();
+        return node;
+    }
+
+    Node startWithoutHeartbeats(Link link) {
         Node node = new Node(application, database.nodes.source(), source != Source.LOCAL, link);
         nodes.add(node);
         return node;

@@ -43,9 +43,9 @@ final class Node implements Host, AutoCloseable {
     private final org.eeoutbox.relay.node.Node node;
     private final CompletableFuture<Void> subscribed = new CompletableFuture<>();
     private Subscriber<? super Message<?>> subscriber;
-    private volatile boolean beats = true;
+    private volatile boolean beats;
 
-    /** The link may be cut already. */
+    /** The link may be cut already. It has no heartbeats until {@link #startHeartbeats}. */
     Node(Application application, DataSource source, boolean subscribes, Link link) {
         this.link = link;
         this.application = application;

@@ -199,6 +199,16 @@ abstract class PauseContract extends Deployed {
         eventually(() -> acks.stream().allMatch(CompletableFuture::isDone));
     }
 
+    /** Its connectors would otherwise connect, and take messages that nobody processes. */
+    @Test
+    void aNodeKnowsThePausesAsSoonAsItHasStarted() {
+        deploy(Source.CONNECTOR, "retry");
+        pause("billing");
+        stopNodes();
+
+        assertThat(startWithoutHeartbeats(new Link()).isPaused("billing")).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({"LOCAL, park", "LOCAL, retry", "CONNECTOR, park", "CONNECTOR, retry"})
     void aNodeThatStartsDuringAnOutageObeysThePause(Source source, String onFailure) throws SQLException {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
  * broker delivers the finished ones again. So before a pause or a stop, its subscriber has it stop receiving, and goes on
  * requesting and acking until the transaction has ended. Thread-safe, and no method blocks.
  */
-public interface SharedTransaction {
+public interface ReceiveTransaction {
 
     /** A message that is acked by such a transaction. */
     interface Member {
@@ -17,7 +17,7 @@ public interface SharedTransaction {
          *
          * @return the same for all messages of a subscription
          */
-        SharedTransaction transaction();
+        ReceiveTransaction transaction();
     }
 
     /**
