@@ -35,7 +35,7 @@ public final class JsonProviders {
         return READERS.createReader(json);
     }
 
-    /** {@return Yasson, if the given provider is Johnzon and the application can load Yasson} */
+    /** {@return Yasson, if the given provider is Johnzon and the application or its server has Yasson} */
     public static Optional<JsonbProvider> yassonInsteadOf(JsonbProvider standard) {
         return isJohnzon(standard.getClass())
                 ? load("org.eclipse.yasson.JsonBindingProvider", JsonbProvider.class)
@@ -51,9 +51,15 @@ public final class JsonProviders {
         return load("org.eclipse.parsson.JsonProviderImpl", JsonProvider.class).orElse(standard);
     }
 
+    /** WildFly shows its providers only to the modules of their APIs. */
     private static <T> Optional<T> load(String className, Class<T> service) {
+        return load(className, service, ApplicationLoader.of(JsonProviders.class))
+                .or(() -> load(className, service, service.getClassLoader()));
+    }
+
+    private static <T> Optional<T> load(String className, Class<T> service, ClassLoader loader) {
         try {
-            Class<?> found = Class.forName(className, true, ApplicationLoader.of(JsonProviders.class));
+            Class<?> found = Class.forName(className, true, loader);
             // A server's copy may implement another copy of the API than the application's.
             return service.isAssignableFrom(found)
                     ? Optional.of(service.cast(found.getConstructor().newInstance()))
