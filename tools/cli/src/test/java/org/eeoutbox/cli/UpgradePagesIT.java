@@ -86,11 +86,17 @@ class UpgradePagesIT {
         run(OPERATOR);
 
         assertThat(shop.published()).containsExactlyInAnyOrder(pending, whole);
-        assertThat(database.sql(OPERATOR, blocks.remove())).singleElement().asString().startsWith(pending.toString());
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .singleElement()
+                .asString()
+                .startsWith(pending.toString());
         UUID discarded = shop.schedule("3");
         database.outboxctl(OPERATOR, "discard", whole.toString(), "--reason", "refused");
         database.outboxctl(OPERATOR, "discard", discarded.toString(), "--reason", "done");
-        assertThat(database.sql(OPERATOR, blocks.remove())).singleElement().asString().startsWith(discarded + " discard orders");
+        assertThat(database.sql(OPERATOR, blocks.remove()))
+                .singleElement()
+                .asString()
+                .startsWith(discarded + " discard orders");
         assertThat(blocks).as("blocks that the test did not run").isEmpty();
     }
 

@@ -46,9 +46,7 @@ public abstract class Delivery implements Affinity {
             awaited |= entry.awaitsTurn();
         }
         running = true;
-        if (awaited
-                && whole.awaitsTurn()
-                && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
+        if (awaited && whole.awaitsTurn() && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
             return Action.RELEASED;
         }
         running = false;
