@@ -44,7 +44,6 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final BatchTransactions batches;
     private final FiredTypes fired;
     private final CurrentStore stores;
-    private final KeyScopes scopes;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
 
@@ -55,9 +54,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
             ThreadTransaction transaction,
             BatchTransactions batches,
             FiredTypes fired,
-            CurrentStore stores,
-            KeyScopes scopes) {
-        this.scopes = scopes;
+            CurrentStore stores) {
         this.batches = batches;
         this.fired = fired;
         this.stores = stores;
@@ -84,7 +81,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public void skip(EventMetadata event, String channel, String consumer) {
         Attributes.read(event)
-                .ifPresent(received -> inbox.skip(received, event, consumer, scopes.of(consumer, channel)));
+                .ifPresent(received -> inbox.skip(received, event, consumer, inbox.scope(consumer, channel)));
     }
 
     @Override
@@ -101,14 +98,14 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public boolean hasProcessed(EventMetadata event, String channel, String consumer) {
         return identify(event)
-                .filter(received -> inbox.hasProcessed(received, event, consumer, scopes.of(consumer, channel)))
+                .filter(received -> inbox.hasProcessed(received, event, consumer, inbox.scope(consumer, channel)))
                 .isPresent();
     }
 
     @Override
     public OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
         return identify(event)
-                .map(received -> inbox.lastSequence(received, event, consumer, scopes.of(consumer, channel)))
+                .map(received -> inbox.lastSequence(received, event, consumer, inbox.scope(consumer, channel)))
                 .orElse(OptionalLong.empty());
     }
 
@@ -128,7 +125,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
             String consumer,
             BiConsumer<ScopedInbox, ReceivedEvent.Position> what) {
         identify(event)
-                .ifPresent(received -> inbox.note(received, event, consumer, scopes.of(consumer, channel), what));
+                .ifPresent(received -> inbox.note(received, event, consumer, inbox.scope(consumer, channel), what));
     }
 
     /** Empty if the inbox can never process the event. */

@@ -56,6 +56,9 @@ public class TransactionalInbox implements Inbox {
     private InboxSettings settings;
 
     @Inject
+    private KeyScopes scopes;
+
+    @Inject
     private Deliveries deliveries;
 
     @Inject
@@ -179,6 +182,10 @@ public class TransactionalInbox implements Inbox {
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return false;
         }
+    }
+
+    KeyScope scope(String consumer, String channel) {
+        return scopes.of(consumer, channel);
     }
 
     boolean ignoresOrder(String consumer) {
