@@ -130,7 +130,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return whose + " No relay has offered that consumer in the last " + ConsumerTable.VALIDITY.toMinutes()
                 + " minutes. A class of that name that now inherits its @Idempotent name takes them over from release 7 on,"
                 + " and logs OUTBOX-383. Otherwise they are stranded, and later events overtake them."
-                + restoreConsumer(parked);
+                + (late || channel.quarantined().value() > 0 ? restoreConsumer(parked) : "");
     }
 
     private static String restoreConsumer(ParkingChannel parked) {
