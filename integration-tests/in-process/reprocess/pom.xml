@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.reprocess</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>PostgreSqlReprocessIT,PostgreSqlPauseIT,PostgreSqlSharedEventIT</it.smoke>
+    <it.smoke>PostgreSqlReprocessIT,PostgreSqlPauseIT,PostgreSqlSharedEventIT,*BatchEndingsIT</it.smoke>
   </properties>
 
   <dependencyManagement>

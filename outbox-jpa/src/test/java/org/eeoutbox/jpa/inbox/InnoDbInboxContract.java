@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.inbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,18 +11,21 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.jpa.FirstWriterRollback;
 import org.eeoutbox.jpa.InnoDbServer;
+import org.eeoutbox.jpa.dialect.InboxDialect.TransactionMark;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The inbox on MariaDB and MySQL. */
@@ -102,5 +106,80 @@ abstract class InnoDbInboxContract extends InboxContract {
             InboxTable behind = new InboxTable(new TransactionSql.ByConnection(old), schema, "billing");
             assertThat(behind.advance(POSITION, 3)).hasValue(7);
         }
+    }
+
+    /** A consumer without the inbox is called again if it has lost this mark, so a wrong answer loses or repeats its effects. */
+    @ParameterizedTest
+    @CsvSource({
+        "DO 1, false, true",
+        "DO 1, true, true",
+        "COMMIT, false, true",
+        "COMMIT, true, true",
+        "CALL book(), true, true",
+        "TRUNCATE TABLE effect, true, true",
+        "ROLLBACK, false, false",
+        "ROLLBACK, true, false"
+    })
+    void aRollbackMarkOutlastsCommitsAndCaughtErrors(String statement, boolean catchesAnError, boolean remains)
+            throws SQLException {
+        try (Connection connection = beginWithTwoAccounts()) {
+            Sql sql = Sql.verbatim(connection);
+            TransactionMark mark = rollbackMark(connection);
+            sql.execute("UPDATE account SET balance = 1 WHERE id = 1");
+            if (catchesAnError) {
+                assertThatThrownBy(() -> sql.execute("INSERT INTO account VALUES (1, 0)"))
+                        .hasMessageContaining("Duplicate");
+            }
+
+            sql.execute(statement);
+
+            assertThat(mark.remains(new TransactionSql.ByConnection(connection)))
+                    .isEqualTo(remains);
+            connection.rollback();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DO 1", "COMMIT"})
+    void aRollbackMarkEndsWithACaughtDeadlock(String earlierStatement) throws Exception {
+        try (Connection victim = beginWithTwoAccounts();
+                Connection other = dataSource().getConnection()) {
+            TransactionMark mark = rollbackMark(victim);
+            Sql.verbatim(victim).execute(earlierStatement);
+            Sql.verbatim(victim).execute("UPDATE account SET balance = 1 WHERE id = 1");
+            other.setAutoCommit(false);
+            // InnoDB rolls back the transaction that has written less.
+            Sql.verbatim(other).execute("INSERT INTO effect VALUES ('a', 'b')" + ", ('a', 'b')".repeat(50));
+            Sql.verbatim(other).execute("UPDATE account SET balance = 2 WHERE id = 2");
+            FutureTask<Integer> crossing =
+                    new FutureTask<>(() -> Sql.verbatim(other).update("UPDATE account SET balance = 2 WHERE id = 1"));
+            new Thread(crossing).start();
+
+            assertThatThrownBy(() -> Sql.verbatim(victim).execute("UPDATE account SET balance = 1 WHERE id = 2"))
+                    .hasMessageContaining("Deadlock");
+
+            assertThat(crossing.get()).isOne();
+            assertThat(mark.remains(new TransactionSql.ByConnection(victim))).isFalse();
+            other.rollback();
+            victim.rollback();
+        }
+    }
+
+    private Connection beginWithTwoAccounts() throws SQLException {
+        Connection connection = dataSource().getConnection();
+        Sql sql = Sql.verbatim(connection);
+        sql.execute("CREATE TABLE IF NOT EXISTS account (id integer PRIMARY KEY, balance integer)");
+        sql.execute("REPLACE INTO account VALUES (1, 0), (2, 0)");
+        sql.execute("CREATE PROCEDURE IF NOT EXISTS book() COMMIT");
+        connection.setAutoCommit(false);
+        return connection;
+    }
+
+    private TransactionMark rollbackMark(Connection connection) {
+        return new Schema(dataSource(), Schema.Mode.VALIDATE, TableNames.DEFAULT)
+                .dialect()
+                .rollbackMark()
+                .orElseThrow()
+                .apply(new TransactionSql.ByConnection(connection));
     }
 }
