@@ -14,7 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.jms</automatic.module.name>
-    <it.smoke>ArtemisIT</it.smoke>
+    <it.smoke>ArtemisIT, ReceiverIT</it.smoke>
     <unit.default>true</unit.default>
   </properties>
 

@@ -14,6 +14,12 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.rabbitmq</automatic.module.name>
+    <it.smoke>
+      RabbitConnectorIT#aMissingExchange*+aMessageThatTheClientRefuses*+aBlockedConnection*,
+      RabbitConnectorIT#aNack*+aHeldSuccessor*+aLateAck*+aMessageThatKeepsFailing*+aSecondNode*,
+      RabbitConnectorIT#aConsumerGetsWhatWasPublished*+aStreamIsRefused*+aDeletedExchange*+reject*,
+      RabbitContractIT#anUnroutableEvent*+oversizedEventsCostOthers*
+    </it.smoke>
     <unit.default>true</unit.default>
   </properties>
 
@@ -135,4 +141,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <!-- Failsafe's includes cannot name methods. -->
+        <it.test>${it.smoke}</it.test>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,6 +13,10 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
+    <it.smoke>
+      FollowerIT#theOrderIsThatOfTheCommits*+aBatchThatIsNotTaken*+aKilledSender*+aCrashOfTheServer*,
+      SlotIT#aSlotThatIsDropped*+theAdvisedStatements*
+    </it.smoke>
     <unit.default>true</unit.default>
   </properties>
 
@@ -76,6 +80,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <!-- Failsafe's includes cannot name methods. -->
+        <it.test>${it.smoke}</it.test>
+      </properties>
+    </profile>
     <profile>
       <!-- The same on the other versions, one after the other. -->
       <id>full</id>

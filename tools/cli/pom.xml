@@ -14,7 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.cli</automatic.module.name>
-    <it.smoke>RunnableJarIT, OutboxctlMySqlIT, DoctorPostgreSqlIT, RunbookIT, UpgradePagesIT</it.smoke>
+    <it.smoke>RunnableJarIT, OutboxctlMySqlIT, DoctorPostgreSqlIT, RunbookIT, UpgradePagesIT, EraseCommandIT</it.smoke>
     <unit.default>true</unit.default>
   </properties>
 

@@ -16,7 +16,13 @@
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>Amqp*IT, KafkaChannelIT, JmsLoopbackIT</it.smoke>
+    <it.smoke>
+      Amqp*IT, KafkaChannelIT, JmsLoopbackIT, RabbitLoopbackIT,
+      OutboxKafkaConsumerIT#afterARevocation*+anOrderlyStop*+anAbortedTransaction*+autoCommit*+aDeletedTopic*+aNackedRecord*,
+      OutboxKafkaPositionsIT#aNewClientGoesOn*,
+      SmallRyeKafkaConsumerIT#aFormerOwner*+anOrderlyStop*+aRecordOfAnAbortedTransaction*+autoCommit*
+    </it.smoke>
+    <it.smoke.outbox-kafka>OutboxKafkaChannelIT</it.smoke.outbox-kafka>
     <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
@@ -224,6 +230,8 @@
       <properties>
         <!-- A shorter run for smallrye-kafka; the login tests run on outbox-kafka. -->
         <excludedGroups>slow, login</excludedGroups>
+        <!-- Failsafe's includes cannot name methods. -->
+        <it.test>${it.smoke}</it.test>
       </properties>
       <build>
         <plugins>
@@ -238,7 +246,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <includes combine.self="override"><include>OutboxKafkaChannelIT</include></includes>
+                  <test>${it.smoke.outbox-kafka}</test>
                   <excludedGroups>slow</excludedGroups>
                   <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-outbox-kafka.xml</summaryFile>
                 </configuration>

@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.delivery</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>*IT, !WrongStoreIT</it.smoke>
+    <it.smoke>*IT</it.smoke>
     <unit.default>true</unit.default>
   </properties>
 
