@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.config.ChannelProperties;
@@ -60,7 +61,7 @@ public final class ConsumerWiring {
     }
 
     /** A new engine that has no subscription and is not started; empty if there is no typed consumer. */
-    public Optional<DeliveryEngine> engine(Instance<Object> beans, WorkerThreads threads) {
+    public Optional<DeliveryEngine> engine(Instance<Object> beans, WorkerThreads threads, LongSupplier nanoClock) {
         if (plan.consumers().isEmpty()) {
             return Optional.empty();
         }
@@ -72,7 +73,7 @@ public final class ConsumerWiring {
         Instance<Parking> bean = beans.select(Parking.class);
         Parking parking = parks ? bean.get() : null;
         return Optional.of(
-                new DeliveryEngine(registry(beans), parking == null ? bean::get : () -> parking, defaults, threads));
+                new DeliveryEngine(registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

@@ -25,7 +25,6 @@ public final class ConsumerChannel {
     private final ForeignFormat foreign;
     private final @Nullable ChannelDeserializer deserializer;
     private final List<TypedConsumer> consumers;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private final AtomicBoolean warnedOfConnectJson = new AtomicBoolean();
 
     ConsumerChannel(
@@ -118,7 +117,7 @@ public final class ConsumerChannel {
     }
 
     /** A consumer does not take an event. If no other does either, that fails or is logged. */
-    void checkUnknownType(TypedConsumer consumer, EventMetadata event) {
+    void checkUnknownType(TypedConsumer consumer, EventMetadata event, LogLimiter limiter) {
         if (methods().anyMatch(each -> each.selector().select(event).isPresent())) {
             return;
         }

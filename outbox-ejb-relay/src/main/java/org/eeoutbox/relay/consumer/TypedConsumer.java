@@ -11,6 +11,7 @@ import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.log.LogLimiter;
 
 /** One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable. */
 public final class TypedConsumer {
@@ -106,8 +107,8 @@ public final class TypedConsumer {
                 .findFirst();
     }
 
-    /** Prepares the calls of the methods that take an event. May block, for a schema registry. */
-    public Selection select(Envelope received, TenantScope tenant, Attempt attempt) {
+    /** Prepares the calls of the methods that take an event. May block, for a schema registry. The limiter is for the log of unknown types. */
+    public Selection select(Envelope received, TenantScope tenant, Attempt attempt, LogLimiter limiter) {
         Envelope event = channel.open(withKnownId(unwrap(received), tenant));
         Envelope deserialized = null;
         List<Call> calls = new ArrayList<>(1);
@@ -125,7 +126,7 @@ public final class TypedConsumer {
             calls.add(prepare(method, choice, taken, attempt));
         }
         if (calls.isEmpty()) {
-            channel.checkUnknownType(this, event.metadata());
+            channel.checkUnknownType(this, event.metadata(), limiter);
         }
         return new Selection(event, calls);
     }

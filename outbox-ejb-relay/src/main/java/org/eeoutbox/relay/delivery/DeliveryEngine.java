@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -81,6 +82,7 @@ public final class DeliveryEngine {
     private final ConsumerRegistry registry;
     private final Routes routes;
     private final WorkerThreads threads;
+    private final LongSupplier clock;
     private final Map<String, Scheduler> schedulers = new HashMap<>();
     private final Map<String, ChannelDeliveries> deliveries = new HashMap<>();
 
@@ -98,13 +100,14 @@ public final class DeliveryEngine {
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
     public DeliveryEngine(
-            ConsumerRegistry registry, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads) {
+            ConsumerRegistry registry, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads, LongSupplier nanoClock) {
         this.registry = registry;
-        this.routes = new Routes(registry, parking, false);
+        this.routes = new Routes(registry, parking, false, nanoClock);
         this.threads = threads;
+        this.clock = nanoClock;
         Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true);
         for (ConsumerChannel channel : registry.channels()) {
-            add(new ChannelDeliveries(channel, routes, judge, observers, this::parked), defaults);
+            add(new ChannelDeliveries(channel, routes, judge, observers, this::parked, nanoClock), defaults);
         }
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
@@ -114,13 +117,13 @@ public final class DeliveryEngine {
         ConsumerSettings settings = events.channel().settings();
         boolean local = events.channel().isLocal();
         int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
-        StoreGate gate = new StoreGate(settings, System::nanoTime, routes::forgetIfRetired);
+        StoreGate gate = new StoreGate(settings, clock, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
                 new CallThreads(concurrency, settings.spareThreads(), threads),
-                System::nanoTime,
+                clock,
                 BatchDelivery.of(events, registry.support()),
-                routes.hasTenants() ? new TenantGate(gate, settings, concurrency, System::nanoTime) : gate);
+                routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
         if (local) {
@@ -303,6 +306,11 @@ public final class DeliveryEngine {
                 .flatMap(subscriber -> subscriber.stalls().retryAge(channel).stream())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+    }
+
+    /** Lets the retries run that are due. Only a clock that has jumped needs this, since the schedulers sleep in real time. */
+    public void releaseDueRetries() {
+        schedulers.values().forEach(Scheduler::releaseDueJobs);
     }
 
     /** No consumer is called before this. */

@@ -47,12 +47,12 @@ public final class ManualDelivery {
 
     /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
     public ManualDelivery(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
-        Routes routes = new Routes(registry, parking, true);
+        Routes routes = new Routes(registry, parking, true, System::nanoTime);
         Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
         this.store = routes.defaultStore();
         for (ConsumerChannel channel : registry.channels()) {
             ChannelDeliveries events =
-                    new ChannelDeliveries(channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null);
+                    new ChannelDeliveries(channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null, System::nanoTime);
             deliveries.put(channel.name(), events);
             if (channel.settings().parks()) {
                 events.recipients()

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.log.Log;
@@ -45,21 +46,24 @@ public final class OwnTenants {
     private final Requests requests;
     private final EventNames names;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final LongSupplier clock;
+    private final LogLimiter limiter;
 
-    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans, EventNames names) {
+    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
         this.destinations = destinations;
         this.store = store;
         this.names = names;
+        this.clock = nanoClock;
+        this.limiter = new LogLimiter(nanoClock);
         this.stores = beans.select(Stores.class).get();
         this.requests = new Requests(beans);
     }
 
     /** Adds the check to a store's destinations. Does not block. */
-    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans, EventNames names) {
+    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
         return store.name().equals(Tenants.DEFAULT_STORE)
                 ? destinations
-                : destinations.keeping(new OwnTenants(destinations, store, beans, names)::whyKept);
+                : destinations.keeping(new OwnTenants(destinations, store, beans, names, nanoClock)::whyKept);
     }
 
     private Optional<Destinations.Kept> whyKept(OutboxEvent event) {
@@ -87,7 +91,7 @@ public final class OwnTenants {
 
     private Answer answerFor(String tenant) {
         Answer last = answers.get(tenant);
-        if (last != null && System.nanoTime() - last.at() < MAX_AGE_NANOS) {
+        if (last != null && clock.getAsLong() - last.at() < MAX_AGE_NANOS) {
             return last;
         }
         if (answers.size() >= MAX_TENANTS) {
@@ -95,7 +99,7 @@ public final class OwnTenants {
         }
         // Its delivery reports an invalid name, which the application's bean must not be given.
         Optional<String> whyNotHere = TenantNames.whyInvalid(tenant).isPresent() ? Optional.empty() : ask(tenant, last);
-        Answer answer = new Answer(whyNotHere, whyNotHere.isPresent() && isRetired(tenant), System.nanoTime());
+        Answer answer = new Answer(whyNotHere, whyNotHere.isPresent() && isRetired(tenant), clock.getAsLong());
         answers.put(tenant, answer);
         return answer;
     }

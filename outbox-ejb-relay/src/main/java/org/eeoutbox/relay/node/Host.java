@@ -15,9 +15,14 @@ import org.eeoutbox.spi.OutboxStore;
  */
 public interface Host extends WorkerThreads {
 
-    /** The relays' monotonic clock. */
+    /** The node's monotonic clock. It may jump ahead. Waits for threads and acks at a stop or a pause take real time. */
     default long nanoTime() {
         return System.nanoTime();
+    }
+
+    /** The clock that times the consumers' calls and their retries. It differs only where a host speeds up the relays alone. */
+    default long consumerNanoTime() {
+        return nanoTime();
     }
 
     /** Whether the server has stopped its timers on purpose, so that the node gets no ticks. */

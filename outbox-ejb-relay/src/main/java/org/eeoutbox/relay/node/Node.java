@@ -63,7 +63,7 @@ public final class Node {
         if (settings.isPresent() && relaying.isEmpty()) {
             RelayLog.NO_CHANNELS.log();
         }
-        delivery = host.runsConsumers() ? plan.consumers().engine(beans, host) : Optional.empty();
+        delivery = host.runsConsumers() ? plan.consumers().engine(beans, host, host::consumerNanoTime) : Optional.empty();
         delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
         receivers = ReceiverWatch.find(plan.consumers().incomingChannels(), beans);
         tenantStores = beans.select(Stores.class).stream()
@@ -124,6 +124,7 @@ public final class Node {
 
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
+        delivery.ifPresent(DeliveryEngine::releaseDueRetries);
         if (publishing.isPresent()) {
             publishing.get().tick(this::followPauses);
             return;

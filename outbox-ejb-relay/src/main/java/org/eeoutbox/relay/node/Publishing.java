@@ -137,7 +137,7 @@ final class Publishing {
         own.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         return new Endpoints(
                 store.outbox(),
-                host.destinations(OwnTenants.only(all, store, beans, settings.names())),
+                host.destinations(OwnTenants.only(all, store, beans, settings.names(), host::nanoTime)),
                 own,
                 List.of(
                         new LoggingListener(host::nanoTime, settings.names(), store.name()),

@@ -42,6 +42,12 @@ record SimulatedHost(
         return (System.nanoTime() - ORIGIN) * speed;
     }
 
+    /** The calls hang in real time, and the oracle measures timeouts and requested waits in it. */
+    @Override
+    public long consumerNanoTime() {
+        return System.nanoTime();
+    }
+
     /** Nodes share an application's beans, but each has its own store, which caches what it has read. */
     @Override
     public OutboxStore store(Supplier<OutboxStore> bean) {

@@ -41,13 +41,14 @@ public final class BatchDelivery implements Batcher {
     private final ConsumerSettings settings;
     private final BatchSize size;
     private final Set<Recipient> consumers;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final LogLimiter limiter;
 
     private BatchDelivery(ChannelDeliveries channel, ConsumerSupport support) {
         this.support = support;
         this.channel = channel;
         this.settings = channel.channel().settings();
-        this.size = new BatchSize(settings.batchSize(), settings.slowAfter(), System::nanoTime);
+        this.size = new BatchSize(settings.batchSize(), settings.slowAfter(), channel.clock());
+        this.limiter = new LogLimiter(channel.clock());
         this.consumers = new CopyOnWriteArraySet<>(channel.recipients());
         consumers.forEach(each -> each.consumer().whyNoBatches().ifPresent(reason -> exclude(each, reason)));
     }

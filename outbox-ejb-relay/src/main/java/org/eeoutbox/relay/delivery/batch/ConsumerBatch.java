@@ -44,7 +44,7 @@ final class ConsumerBatch {
     boolean add(Member member) {
         try {
             Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty());
-            Selection selection = consumer.select(member.route().event(), tenant, attempt);
+            Selection selection = recipient.select(member.route().event(), tenant, attempt);
             return selection.calls().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
             return false; // Its single delivery fails with the cause.

@@ -58,7 +58,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final Stalls stalls;
     private final RetryLog log;
     private final Function<Message<?>, @Nullable Assignment> assignments;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final LogLimiter limiter;
 
     /** Stands in for the partition of a connector that has none. */
     private final Assignment unpartitioned = new Assignment();
@@ -85,7 +85,8 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         this.assignments = assignments;
         this.settings = settings;
         this.consumers = consumers;
-        this.stalls = new Stalls(settings, System::nanoTime);
+        this.stalls = new Stalls(settings, scheduler.clock());
+        this.limiter = new LogLimiter(scheduler.clock());
         this.log = new RetryLog(settings, limiter);
         this.source = scheduler.newBatchSource();
         this.window = new AckWindow(settings.readsAhead() ? MAX_UNACKED : 1, this::requestMore);

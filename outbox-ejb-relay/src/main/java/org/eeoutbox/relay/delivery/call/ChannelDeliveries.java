@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -40,7 +41,8 @@ public final class ChannelDeliveries {
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
     private final PauseCheck pauseCheck;
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final LongSupplier clock;
+    private final LogLimiter limiter;
 
     /**
      * Creates the channel's recipients.
@@ -53,17 +55,20 @@ public final class ChannelDeliveries {
             Routes routes,
             Judge judge,
             List<CallObserver> observers,
-            @Nullable BiConsumer<String, ShardId> wakeRelay) {
+            @Nullable BiConsumer<String, ShardId> wakeRelay,
+            LongSupplier nanoClock) {
         this.channel = channel;
         this.routes = routes;
         this.judge = judge;
         this.observers = observers;
+        this.clock = nanoClock;
+        this.limiter = new LogLimiter(nanoClock);
         this.pauseCheck = new PauseCheck(channel, routes);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
         for (TypedConsumer consumer : channel.consumers()) {
-            Hold hold = settings.parks() && wakeRelay != null ? new Hold(consumer, wakeRelay) : null;
+            Hold hold = settings.parks() && wakeRelay != null ? new Hold(consumer, wakeRelay, nanoClock) : null;
             all.add(new Recipient(consumer, hold, judge, observers, limiter));
         }
         this.recipients = List.copyOf(all);
@@ -89,6 +94,10 @@ public final class ChannelDeliveries {
 
     public Judge judge() {
         return judge;
+    }
+
+    public LongSupplier clock() {
+        return clock;
     }
 
     public PauseCheck pauseCheck() {
@@ -128,7 +137,7 @@ public final class ChannelDeliveries {
 
     private Entry entry(String consumer, RetryPolicy policy, Source source, @Nullable LocalRow row) {
         return new Entry(
-                consumer, new Rules(source, onFailure, policy, Math::random), row == null ? 0 : row.attempts());
+                consumer, new Rules(source, onFailure, policy, Math::random), row == null ? 0 : row.attempts(), clock);
     }
 
     /** Marks an event as one whose order the relay has kept, so that the inbox waits for no predecessor. */

@@ -58,7 +58,8 @@ public final class CopyDelivery extends Delivery {
         super(
                 deliveries.whole(Source.PARKED_COPY, copy),
                 deliveries.entries(List.of(consumer), Source.PARKED_COPY, copy),
-                copy);
+                copy,
+                deliveries.clock());
         OutboxMessage message = copy.event().message();
         this.deliveries = deliveries;
         this.channel = deliveries.channel();

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.call;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.route.Affinity;
@@ -22,6 +23,7 @@ public abstract class Delivery implements Affinity {
     private final Entry whole;
     private final List<Entry> entries;
     private final @Nullable LocalRow row;
+    private final LongSupplier clock;
     private volatile boolean running;
 
     /**
@@ -29,16 +31,18 @@ public abstract class Delivery implements Affinity {
      *
      * @param whole counts the failures that are no consumer's, such as an unreadable message
      * @param row null for a broker's message
+     * @param nanoClock that of the entries
      */
-    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row) {
+    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row, LongSupplier nanoClock) {
         this.whole = whole;
         this.entries = entries;
         this.row = row;
+        this.clock = nanoClock;
     }
 
     /** Gives a turn to each consumer that is due, and returns what follows for the event. */
     public final Action run(Watch watch) {
-        long now = System.nanoTime();
+        long now = clock.getAsLong();
         boolean awaited = false;
         whole.beginRun(running, now);
         for (Entry entry : entries) {
@@ -51,7 +55,7 @@ public abstract class Delivery implements Affinity {
         }
         running = false;
         runEnded();
-        return isDelivered() ? Action.DELIVERED : combined(System.nanoTime());
+        return isDelivered() ? Action.DELIVERED : combined(clock.getAsLong());
     }
 
     /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */

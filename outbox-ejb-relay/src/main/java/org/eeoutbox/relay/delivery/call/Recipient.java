@@ -93,11 +93,16 @@ public final class Recipient {
         return action;
     }
 
+    /** Prepares the calls of the methods that take an event. May block. */
+    public TypedConsumer.Selection select(Envelope event, TenantScope tenant, Attempt attempt) {
+        return consumer.select(event, tenant, attempt, limiter);
+    }
+
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
     private Verdict callMethods(Route route, Attempt attempt, Watch watch) {
         TypedConsumer.Selection selection;
         try {
-            selection = consumer.select(route.event(), route.scope(), attempt);
+            selection = select(route.event(), route.scope(), attempt);
             if (selection.calls().isEmpty()) {
                 consumer.skip(selection.event().metadata(), route.scope());
             }

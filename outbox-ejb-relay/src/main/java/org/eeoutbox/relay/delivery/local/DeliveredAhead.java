@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.Entry;
 
@@ -20,6 +21,11 @@ final class DeliveredAhead {
     private record Delivered(List<String> consumers, long since) {}
 
     private final Map<UUID, Delivered> entries = new ConcurrentHashMap<>();
+    private final LongSupplier clock;
+
+    DeliveredAhead(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+    }
 
     /** Remembers which consumers are done with an event. */
     void put(UUID event, Delivery delivery) {
@@ -27,7 +33,7 @@ final class DeliveredAhead {
                 .filter(Entry::isDone)
                 .map(Entry::consumer)
                 .toList();
-        entries.put(event, new Delivered(done, System.nanoTime()));
+        entries.put(event, new Delivered(done, clock.getAsLong()));
     }
 
     /** Forgets an event, and returns the consumers that are done with it. */
@@ -37,7 +43,7 @@ final class DeliveredAhead {
     }
 
     void removeExpired() {
-        long oldest = System.nanoTime() - EXPIRY.toNanos();
+        long oldest = clock.getAsLong() - EXPIRY.toNanos();
         entries.values().removeIf(entry -> entry.since() - oldest < 0);
     }
 }

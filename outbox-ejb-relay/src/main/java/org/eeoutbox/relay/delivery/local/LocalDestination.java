@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.log.LogLimiter;
@@ -54,11 +55,11 @@ public final class LocalDestination implements Destination {
     private final Shared shared;
     private final Tables store;
     private final Map<UUID, Job> sends = new ConcurrentHashMap<>();
-    private final DeliveredAhead ahead = new DeliveredAhead();
+    private final DeliveredAhead ahead;
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
-    private final PoolShortage shortage = new PoolShortage(System::nanoTime);
-    private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final PoolShortage shortage;
+    private final LogLimiter limiter;
 
     /** The gate is that of the scheduler. */
     public LocalDestination(String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, Tables store) {
@@ -75,6 +76,10 @@ public final class LocalDestination implements Destination {
     private LocalDestination(Shared shared, Tables store) {
         this.shared = shared;
         this.store = store;
+        LongSupplier clock = shared.scheduler().clock();
+        this.ahead = new DeliveredAhead(clock);
+        this.shortage = new PoolShortage(clock);
+        this.limiter = new LogLimiter(clock);
     }
 
     /** The same channel in another store. The two share their capacity, so a store that sends nothing costs nothing. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.EventOrder;
@@ -35,7 +36,8 @@ public final class FormerQueue {
     private final TypedConsumer consumer;
     private final String name;
     private final Hold hold;
-    private final AtomicLong refreshAt = new AtomicLong(System.nanoTime());
+    private final LongSupplier clock;
+    private final AtomicLong refreshAt;
 
     /** Whether each store has copies, by its name. None are added unless a deployment has the name. */
     private final Map<String, Boolean> hasCopies = new ConcurrentHashMap<>();
@@ -43,16 +45,18 @@ public final class FormerQueue {
     private volatile boolean inUse = true;
     private volatile Optional<ConsumerLog> logged = Optional.empty();
 
-    private FormerQueue(TypedConsumer consumer, String name) {
+    private FormerQueue(TypedConsumer consumer, String name, LongSupplier nanoClock) {
         this.consumer = consumer;
         this.name = name;
+        this.clock = nanoClock;
+        this.refreshAt = new AtomicLong(nanoClock.getAsLong());
         // This node parks there only while its relay leaves the channel alone.
-        this.hold = new Hold(consumer, name, (store, shard) -> {});
+        this.hold = new Hold(consumer, name, (store, shard) -> {}, nanoClock);
     }
 
-    static List<FormerQueue> of(TypedConsumer consumer) {
+    static List<FormerQueue> of(TypedConsumer consumer, LongSupplier nanoClock) {
         return consumer.formerNames().stream()
-                .map(name -> new FormerQueue(consumer, name))
+                .map(name -> new FormerQueue(consumer, name, nanoClock))
                 .toList();
     }
 
@@ -71,7 +75,7 @@ public final class FormerQueue {
 
     /** Asks the default store every few seconds whether the name is in use. May block. */
     public void refresh(Tables store) {
-        long now = System.nanoTime();
+        long now = clock.getAsLong();
         long due = refreshAt.get();
         if (now - due < 0 || !refreshAt.compareAndSet(due, now + REFRESH.toNanos())) {
             return;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
@@ -46,17 +47,17 @@ public final class Hold {
     private final List<FormerQueue> former;
 
     /** The relay is woken by its store's name. */
-    public Hold(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay) {
-        this(consumer, consumer.name(), wakeRelay);
+    public Hold(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
+        this(consumer, consumer.name(), wakeRelay, nanoClock);
     }
 
     /** The same under one of the consumer's names. */
-    Hold(TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay) {
+    Hold(TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
         this.consumer = consumer;
         this.channel = Parking.channel(consumer.channel().name(), name);
         this.wakeRelay = wakeRelay;
         this.present = name.equals(consumer.name());
-        this.former = present ? FormerQueue.of(consumer) : List.of();
+        this.former = present ? FormerQueue.of(consumer, nanoClock) : List.of();
     }
 
     /** The queues of the consumer's former names. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
@@ -56,11 +57,11 @@ public final class Routes {
     private volatile boolean severalStores;
 
     /** With {@code oneStore}, as in the test kit, the default store stands for all, and each delivery probes an unavailable tenant. */
-    public Routes(ConsumerRegistry consumers, Supplier<Parking> parking, boolean oneStore) {
+    public Routes(ConsumerRegistry consumers, Supplier<Parking> parking, boolean oneStore, LongSupplier nanoClock) {
         this.support = consumers.support();
         this.tenancy = consumers.tenancy().orElse(null);
         this.oneStore = oneStore;
-        this.outages = new TenantOutages(oneStore ? Duration.ZERO : PROBE_PAUSE, System::nanoTime);
+        this.outages = new TenantOutages(oneStore ? Duration.ZERO : PROBE_PAUSE, nanoClock);
         this.byDefault = new Tables(
                 Tenants.DEFAULT_STORE,
                 parking,

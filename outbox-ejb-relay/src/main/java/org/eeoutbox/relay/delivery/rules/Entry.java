@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery.rules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class Entry {
 
     private final String consumer;
     private final Rules rules;
+    private final LongSupplier clock;
     private volatile Tally tally;
 
     /** Null while the consumer awaits its turn. */
@@ -28,9 +30,10 @@ public final class Entry {
     private volatile @Nullable Timeout timeout;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
-    public Entry(String consumer, Rules rules, int used) {
+    public Entry(String consumer, Rules rules, int used, LongSupplier nanoClock) {
         this.consumer = consumer;
         this.rules = rules;
+        this.clock = nanoClock;
         this.tally = new Tally(used, 0, 0, 0);
     }
 
@@ -64,7 +67,7 @@ public final class Entry {
         tally = tally.after(verdict, decided);
         // These two are carried out within the turn, which then ends with another verdict.
         if (!decided.is(Action.Type.REPEAT) && !decided.is(Action.Type.PARK)) {
-            dueAt = System.nanoTime() + decided.delay().toNanos();
+            dueAt = clock.getAsLong() + decided.delay().toNanos();
             ofLatestRun = true;
             action = decided;
         }
@@ -87,7 +90,7 @@ public final class Entry {
 
     /** Ends its delay. */
     public void makeDue() {
-        dueAt = System.nanoTime();
+        dueAt = clock.getAsLong();
     }
 
     /** Whether the consumer has failed on the event since this entry was created. */

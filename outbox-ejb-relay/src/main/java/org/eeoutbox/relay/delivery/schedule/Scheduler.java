@@ -167,6 +167,16 @@ public final class Scheduler {
         return settings;
     }
 
+    /** The clock by which it delays and times jobs. */
+    public LongSupplier clock() {
+        return clock;
+    }
+
+    /** Ends the delays that have passed, without waiting for the supervisor to wake up. */
+    public void releaseDueJobs() {
+        locked(() -> lanes.advance(clock.getAsLong()));
+    }
+
     /** The job's current call, if it is in one. */
     public Optional<SlowCall> progress(Job job) {
         return describe(run -> run.has(job)).stream().findFirst();
