@@ -72,8 +72,8 @@ public final class ConsumerWiring {
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);
         Parking parking = parks ? bean.get() : null;
-        return Optional.of(
-                new DeliveryEngine(registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock));
+        return Optional.of(new DeliveryEngine(
+                registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

@@ -100,7 +100,11 @@ public final class DeliveryEngine {
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
     public DeliveryEngine(
-            ConsumerRegistry registry, Supplier<Parking> parking, Defaults defaults, WorkerThreads threads, LongSupplier nanoClock) {
+            ConsumerRegistry registry,
+            Supplier<Parking> parking,
+            Defaults defaults,
+            WorkerThreads threads,
+            LongSupplier nanoClock) {
         this.registry = registry;
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.threads = threads;

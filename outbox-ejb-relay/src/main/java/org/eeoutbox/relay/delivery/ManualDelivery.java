@@ -51,8 +51,8 @@ public final class ManualDelivery {
         Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
         this.store = routes.defaultStore();
         for (ConsumerChannel channel : registry.channels()) {
-            ChannelDeliveries events =
-                    new ChannelDeliveries(channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null, System::nanoTime);
+            ChannelDeliveries events = new ChannelDeliveries(
+                    channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null, System::nanoTime);
             deliveries.put(channel.name(), events);
             if (channel.settings().parks()) {
                 events.recipients()

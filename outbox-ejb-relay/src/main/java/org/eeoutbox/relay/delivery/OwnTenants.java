@@ -49,7 +49,8 @@ public final class OwnTenants {
     private final LongSupplier clock;
     private final LogLimiter limiter;
 
-    private OwnTenants(Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
+    private OwnTenants(
+            Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
         this.destinations = destinations;
         this.store = store;
         this.names = names;
@@ -60,7 +61,8 @@ public final class OwnTenants {
     }
 
     /** Adds the check to a store's destinations. Does not block. */
-    public static Destinations only(Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
+    public static Destinations only(
+            Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
         return store.name().equals(Tenants.DEFAULT_STORE)
                 ? destinations
                 : destinations.keeping(new OwnTenants(destinations, store, beans, names, nanoClock)::whyKept);

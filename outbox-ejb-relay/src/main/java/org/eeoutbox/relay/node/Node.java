@@ -63,7 +63,8 @@ public final class Node {
         if (settings.isPresent() && relaying.isEmpty()) {
             RelayLog.NO_CHANNELS.log();
         }
-        delivery = host.runsConsumers() ? plan.consumers().engine(beans, host, host::consumerNanoTime) : Optional.empty();
+        delivery =
+                host.runsConsumers() ? plan.consumers().engine(beans, host, host::consumerNanoTime) : Optional.empty();
         delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
         receivers = ReceiverWatch.find(plan.consumers().incomingChannels(), beans);
         tenantStores = beans.select(Stores.class).stream()

@@ -56,7 +56,8 @@ public final class TestDeliveries {
 
     public static Delivery of(Rules rules, Function<Watch, Verdict> consumer, Runnable onSkip) {
         LongSupplier clock = System::nanoTime;
-        return new Delivery(new Entry("", rules, 0, clock), List.of(new Entry("billing", rules, 0, clock)), null, clock) {
+        return new Delivery(
+                new Entry("", rules, 0, clock), List.of(new Entry("billing", rules, 0, clock)), null, clock) {
             @Override
             protected boolean giveTurns(Watch watch) {
                 return !entry("billing").withoutParking(consumer.apply(watch)).is(Action.Type.RELEASE);

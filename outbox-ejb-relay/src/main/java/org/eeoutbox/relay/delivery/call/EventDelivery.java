@@ -35,7 +35,11 @@ final class EventDelivery extends Delivery {
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
-        super(channel.whole(sourceOf(row), row), channel.entries(channel.recipients(), sourceOf(row), row), row, channel.clock());
+        super(
+                channel.whole(sourceOf(row), row),
+                channel.entries(channel.recipients(), sourceOf(row), row),
+                row,
+                channel.clock());
         this.channel = channel;
         this.routes = channel.routes();
         this.reader = reader;
