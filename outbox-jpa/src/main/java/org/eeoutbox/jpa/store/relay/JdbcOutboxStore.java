@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
@@ -67,16 +68,20 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     /** Creates a store that decides for each channel whether to keep its history. */
     public JdbcOutboxStore(DataSource dataSource, Schema schema, int shards, History.Policy policy) {
-        this.connections = new Connections(dataSource, false, System::nanoTime);
+        this(dataSource, schema, shards, policy, System::nanoTime);
+    }
+
+    JdbcOutboxStore(DataSource dataSource, Schema schema, int shards, History.Policy policy, LongSupplier nanoClock) {
+        this.connections = new Connections(dataSource, false, nanoClock);
         this.schema = schema;
         this.shards = shards;
         this.policy = policy;
         this.runner = new SqlRunner(dataSource, schema::context);
         this.scheduled = new ScheduledEvents();
-        this.opened = new OpenChannels(System::nanoTime);
+        this.opened = new OpenChannels(nanoClock);
         this.claims = new Claims(schema, policy, scheduled, opened);
-        this.stranded = new StrandedCopies(System::nanoTime);
-        this.consumers = new ConsumerTable(System::nanoTime);
+        this.stranded = new StrandedCopies(nanoClock);
+        this.consumers = new ConsumerTable(nanoClock);
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
