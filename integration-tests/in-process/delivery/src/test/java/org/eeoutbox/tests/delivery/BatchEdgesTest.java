@@ -47,12 +47,12 @@ import org.junit.jupiter.params.provider.ValueSource;
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
             "outbox.consumer.single.concurrency=1",
             "outbox.consumer.single.on-failure=skip",
-            "outbox.consumer.single.slow-after=3s",
-            "outbox.consumer.single.timeout=3s",
+            "outbox.consumer.single.slow-after=1h",
+            "outbox.consumer.single.timeout=1h",
             "outbox.consumer.batched.batch-size=5",
             "outbox.consumer.batched.on-failure=skip",
-            "outbox.consumer.batched.slow-after=3s",
-            "outbox.consumer.batched.timeout=3s",
+            "outbox.consumer.batched.slow-after=1h",
+            "outbox.consumer.batched.timeout=1h",
             "outbox.consumer.shipments.batch-size=5",
             "outbox.consumer.shipments.concurrency=1",
             "outbox.consumer.shipments.slow-after=1h",
@@ -114,7 +114,7 @@ class BatchEdgesTest {
                     @Override
                     public void beforeCompletion() {
                         try {
-                            gate.acquire();
+                            nodes.hang(gate, Duration.ofHours(1));
                         } catch (InterruptedException e) {
                             throw new IllegalStateException(e);
                         }
@@ -170,7 +170,7 @@ class BatchEdgesTest {
                     @Override
                     public void beforeCompletion() {
                         if (first.getAndSet(false)) {
-                            gate.acquireUninterruptibly();
+                            nodes.hangDespiteInterrupt(gate, Duration.ofHours(1));
                             Thread.interrupted();
                             Effects.add("late");
                         }

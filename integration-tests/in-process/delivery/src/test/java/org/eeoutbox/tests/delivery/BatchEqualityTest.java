@@ -12,6 +12,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import jakarta.transaction.Synchronization;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.singleton.batch-size=50",
             "outbox.consumer.singleton.slow-after=1h",
             "outbox.consumer.crowded.batch-size=50",
-            "outbox.consumer.crowded.slow-after=3s",
+            "outbox.consumer.crowded.slow-after=1h",
             "outbox.consumer.crowded.spare-threads=0"
         })
 class BatchEqualityTest {
@@ -268,9 +269,9 @@ class BatchEqualityTest {
                 })));
         Nodes.Node node = nodes.start();
         List<String> acked = node.receive("crowded", events(FOUR));
-        eventually()
-                .until(() -> node.engine.slowCalls().stream()
-                        .anyMatch(call -> call.elapsed().toMillis() > 3_500));
+        eventually().until(gate::hasQueuedThreads);
+        nodes.advance(Duration.ofHours(1));
+        node.awaitWatchdog();
 
         gate.release(1000);
 
@@ -286,7 +287,7 @@ class BatchEqualityTest {
         AtomicBoolean stuck = new AtomicBoolean();
         SCRIPTS.put("b1", books -> {
             stuck.set(true);
-            gate.acquireUninterruptibly();
+            nodes.hangDespiteInterrupt(gate, Duration.ofHours(1));
             Thread.interrupted();
         });
         List<String> acked = nodes.start().receive("crowded", events(FOUR));

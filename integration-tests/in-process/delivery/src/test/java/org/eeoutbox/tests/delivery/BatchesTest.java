@@ -12,6 +12,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.Synchronization;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -53,11 +54,11 @@ import org.junit.jupiter.api.Test;
             "outbox.inbox.parking.order=reject",
             "outbox.consumer.slow.batch-size=5",
             "outbox.consumer.slow.on-failure=skip",
-            "outbox.consumer.slow.slow-after=1s",
+            "outbox.consumer.slow.slow-after=10m",
             "outbox.consumer.timed.batch-size=5",
             "outbox.consumer.timed.on-failure=skip",
             "outbox.consumer.timed.slow-after=1h",
-            "outbox.consumer.timed.timeout=2s",
+            "outbox.consumer.timed.timeout=10m",
             "outbox.consumer.mixed.batch-size=5",
             "outbox.consumer.mixed.on-failure=skip",
             "outbox.consumer.mixed.slow-after=1h",
@@ -67,6 +68,9 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.bookings.on-failure=quarantine"
         })
 public class BatchesTest {
+
+    /** The {@code slow-after} of the channel {@code slow}, and the {@code timeout} of {@code timed}. */
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     @Inject
     TestOutbox outbox;
@@ -236,7 +240,7 @@ public class BatchesTest {
 
     @Test
     void aSlowCallIsRepeatedAloneAndItsNeighboursGoOn() {
-        assertNeighboursPass(books -> gate.acquire());
+        assertNeighboursPass(books -> nodes.hang(gate, LIMIT));
     }
 
     @Test
@@ -246,7 +250,7 @@ public class BatchesTest {
             if (running.incrementAndGet() > 1) {
                 throw new IllegalStateException("The event is called twice at once.");
             }
-            gate.acquireUninterruptibly();
+            nodes.hangDespiteInterrupt(gate, LIMIT);
             Thread.interrupted();
             running.decrementAndGet();
             Effects.add("late");
@@ -257,7 +261,7 @@ public class BatchesTest {
     @Test
     void onlyTheCallThatExceedsTheTimeoutCountsAnAttempt() {
         deliver("payments", "warm1 warm2");
-        SCRIPTS.put("a2", books -> gate.acquireUninterruptibly());
+        SCRIPTS.put("a2", books -> nodes.hangDespiteInterrupt(gate, LIMIT));
 
         deliver("timed", "a1 a2 a3 b1");
 

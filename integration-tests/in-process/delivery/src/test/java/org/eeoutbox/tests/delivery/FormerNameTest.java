@@ -9,6 +9,7 @@ import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -169,10 +170,12 @@ public class FormerNameTest {
         return Effects.strings("SELECT " + column + " FROM outbox_quarantine ORDER BY position");
     }
 
+    /** A copy that finds earlier ones under another name would wait for two seconds each time. */
     private static void awaitEffects(String... effects) {
-        eventually()
-                .until(() ->
-                        Effects.all().size() >= effects.length && unpublished().isEmpty());
+        eventually().until(() -> {
+            Nodes.makeRetriesDue();
+            return Effects.all().size() >= effects.length && unpublished().isEmpty();
+        });
         assertThat(Effects.all()).containsExactly(effects);
     }
 
@@ -222,6 +225,7 @@ public class FormerNameTest {
         assertThat(unpublished()).containsExactly("payments@Billing", "payments@Billing");
 
         Effects.update("UPDATE outbox_consumer SET seen_at = DATEADD(HOUR, -1, NOW()) WHERE consumer = 'Billing'");
+        nodes.advance(Duration.ofSeconds(5)); // So often a node asks who has the name.
         awaitEffects("b1", "a1", "a2");
     }
 

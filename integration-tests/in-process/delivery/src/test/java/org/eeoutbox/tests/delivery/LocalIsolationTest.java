@@ -9,6 +9,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.jobs.slow-after=100ms",
             "outbox.consumer.timed.timeout=300ms",
             "outbox.channels=single",
-            "outbox.consumer.single.timeout=2s",
+            "outbox.consumer.single.timeout=1h",
             "outbox.consumer.single.concurrency=1",
             "outbox.consumer.single.spare-threads=0"
         })
@@ -245,6 +246,11 @@ public class LocalIsolationTest {
                         .channel("single")
                         .json("{}")
                         .build()));
+        eventually().until(gate::hasQueuedThreads);
+        nodes.advance(Duration.ofHours(1));
+        node.awaitWatchdog();
+        nodes.advance(Duration.ofSeconds(1)); // For so long an interrupted call may go on.
+        node.awaitWatchdog();
         eventually()
                 .until(() -> node.engine.slowCalls().stream()
                         .anyMatch(call -> call.method().endsWith("stubborn")));

@@ -16,9 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.logging.Filter;
 import java.util.logging.Logger;
@@ -70,6 +72,11 @@ final class Nodes implements AutoCloseable {
         }
 
         @Override
+        public long nanoTime() {
+            return System.nanoTime() + skippedNanos.get();
+        }
+
+        @Override
         public OutboxStore store(Supplier<OutboxStore> bean) {
             return claims ? bean.get() : new Unclaimed(bean.get());
         }
@@ -102,11 +109,27 @@ final class Nodes implements AutoCloseable {
         /** Waits until the node has checked and polled the store. */
         void serve(Store store) {
             listed.add(store);
+            awaitState(store, State.AVAILABLE);
+        }
+
+        /** Has a listed store polled until it is in a state. */
+        void awaitState(Store store, State state) {
             eventually().until(() -> {
                 node.poll(store.name());
                 return node.status().stores().listed().stream()
-                        .anyMatch(each -> each.name().equals(store.name()) && each.state() == State.AVAILABLE);
+                        .anyMatch(each -> each.name().equals(store.name()) && each.state() == state);
             });
+        }
+
+        /** Waits for a slow call, and then for five rounds of the watchdog, which shows nothing of a call that it leaves alone. */
+        void awaitWatchdog() {
+            Duration seen = eventually()
+                    .until(engine::slowCalls, calls -> !calls.isEmpty())
+                    .get(0)
+                    .elapsed();
+            eventually()
+                    .until(() -> engine.slowCalls().stream()
+                            .anyMatch(call -> call.elapsed().minus(seen).toMillis() > 500));
         }
 
         /** Keeps the listed stores from being polled as rarely as idle ones. */
@@ -188,6 +211,7 @@ final class Nodes implements AutoCloseable {
     final Set<String> unavailable = ConcurrentHashMap.newKeySet();
 
     private final Instance<Object> beans;
+    private final AtomicLong skippedNanos = new AtomicLong();
     private final List<Node> running = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> heartbeat;
@@ -202,6 +226,40 @@ final class Nodes implements AutoCloseable {
         return await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofMillis(20))
                 .pollInSameThread();
+    }
+
+    /**
+     * Lets the clock of all nodes jump ahead, which they notice at their next tick. That also ages the calls that are running, so
+     * call it when those have reached the state that the test is about. The rows wait by the database's clock; see
+     * {@link #makeRetriesDue}.
+     */
+    void advance(Duration time) {
+        skippedNanos.addAndGet(time.toNanos());
+    }
+
+    /** For a consumer: blocks at a gate, and unless that is open, has already taken so long. */
+    void hang(Semaphore gate, Duration time) throws InterruptedException {
+        if (!gate.tryAcquire()) {
+            advance(time);
+            gate.acquire();
+        }
+    }
+
+    /** The same for a call that goes on hanging after an interrupt, for the second after which it is abandoned and beyond. */
+    void hangDespiteInterrupt(Semaphore gate, Duration time) {
+        try {
+            hang(gate, time);
+        } catch (InterruptedException e) {
+            advance(Duration.ofSeconds(1));
+            gate.acquireUninterruptibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ends the delays of the default store's rows that have failed or asked to wait. Reservations stay. */
+    static void makeRetriesDue() {
+        Effects.update("UPDATE outbox_waiting SET available_at = occurred_at"
+                + " WHERE reason = 'retry' AND available_at > CURRENT_TIMESTAMP");
     }
 
     /** From now on relays work only when they are woken. */

@@ -100,6 +100,7 @@ class TenantDatabasesTest {
 
     private void awaitInAcme(String query, String... rows) {
         eventually().untilAsserted(() -> {
+            Nodes.makeRetriesDue();
             node.pollListed();
             assertThat(acme.strings(query)).containsExactly(rows);
         });

@@ -20,6 +20,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.eclipse.persistence.sessions.JNDIConnector;
 import org.eclipse.persistence.sessions.Session;
 import org.eclipse.persistence.sessions.SessionCustomizer;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -238,6 +240,12 @@ class TenantStatesTest {
         outbox.runAs(tenant, () -> IntStream.range(0, orders).forEach(order -> books.place("o" + order, "n" + order)));
     }
 
+    /** An unavailable tenant is probed once a second, and its rows wait at least that long. */
+    private void skipTheWait() {
+        nodes.advance(Duration.ofSeconds(1));
+        Nodes.makeRetriesDue();
+    }
+
     private static List<Envelope> payments(String tenant, int count) {
         return IntStream.range(0, count).mapToObj(i -> paid(tenant, "p" + i, 1)).toList();
     }
@@ -269,6 +277,7 @@ class TenantStatesTest {
         assertThat(effectsOf("acme")).isEmpty();
 
         LOCKED_USERS.clear();
+        skipTheWait();
         awaitEffects("acme", 60);
     }
 
@@ -282,6 +291,7 @@ class TenantStatesTest {
         assertThat(Effects.all()).containsExactly("globex:a1");
 
         LOCKED_USERS.clear();
+        skipTheWait();
 
         eventually().untilAsserted(() -> assertThat(effectsOf("acme")).containsExactly("acme:a1", "acme:a2"));
     }
@@ -295,6 +305,7 @@ class TenantStatesTest {
         assertThat(acked).hasSize(1);
 
         LOCKED_USERS.clear();
+        skipTheWait();
 
         eventually().until(() -> acked.size() == 3);
         assertThat(Effects.all()).containsExactly("globex:a1", "acme:a1");
@@ -311,6 +322,7 @@ class TenantStatesTest {
         eventually().untilAsserted(() -> assertThat(Effects.strings(ATTEMPTS)).containsExactly("0", "0", "0"));
 
         catalogueIsDown = false;
+        skipTheWait();
         awaitEffects("acme", 3);
     }
 
@@ -385,6 +397,7 @@ class TenantStatesTest {
                 node.receive("batched", List.of(paid("acme", "b", 1), paid("acme", "c", 1), paid("globex", "b", 1)));
 
         eventually().until(() -> acked.size() == 3);
+        skipTheWait();
         eventually()
                 .untilAsserted(() -> assertThat(Effects.strings("SELECT id FROM outbox_event UNION ALL SELECT id FROM"
                                 + " outbox_waiting UNION ALL SELECT id FROM outbox_quarantine"))
@@ -417,10 +430,13 @@ class TenantStatesTest {
             STORES.put("acme", acme.source());
             Nodes.Node node = start();
             node.serve(stores.refresh().get(0));
+            // Without an outage the store notices only after a minute, which RecreatedTablesTest covers.
+            acme.stop();
+            node.awaitState(stores.listed().get(0), State.UNAVAILABLE);
             acme.execute("DROP ALL OBJECTS");
             acme.execute(TenantShop.EFFECTS);
-            node.pollListed();
-            stores.listed().get(0).check();
+            acme.resume();
+            node.awaitState(stores.listed().get(0), State.AVAILABLE);
 
             place("acme", 1);
 

@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.batched.batch-size=5",
             "outbox.consumer.batched.attempts.max=1",
             "outbox.consumer.pair.on-failure=skip",
-            "outbox.consumer.pair.timeout=2s",
+            "outbox.consumer.pair.timeout=1h",
             "outbox.consumer.pair.attempts.max=1"
         })
 class VerdictsTest {
@@ -76,6 +76,8 @@ class VerdictsTest {
     static final Queue<Exception> FAILURES = new ConcurrentLinkedQueue<>();
 
     static final Semaphore GATE = new Semaphore(0);
+
+    private static volatile Nodes nodes;
 
     @Outboxed(aggregate = "order", type = "sold", channel = "local")
     public record Sold(@AggregateId String id) {}
@@ -168,7 +170,7 @@ class VerdictsTest {
         @Incoming("pair")
         @Idempotent("second")
         public void second(Paid paid) {
-            GATE.acquireUninterruptibly();
+            nodes.hangDespiteInterrupt(GATE, Duration.ofHours(1));
         }
     }
 
@@ -184,8 +186,6 @@ class VerdictsTest {
     @Inject
     @Any
     Instance<Object> beans;
-
-    private Nodes nodes;
 
     @BeforeEach
     void prepare() {
@@ -264,6 +264,25 @@ class VerdictsTest {
         deliver("endless", Records.paid("a", 1));
 
         assertThat(SEEN).containsExactly("1", "2", "3", "4", "5");
+    }
+
+    @Test
+    void aMessageWaitsByTheClockOfItsNodeAndUsesNoAttempt() {
+        FAILURES.add(new RetryAfterException("Busy.", Duration.ofHours(1)));
+        Nodes.Node node = nodes.start();
+        List<String> acked = node.receive("endless", List.of(Records.paid("a", 1)));
+        eventually().until(() -> !node.engine.retryAge("endless").isZero());
+        int polls = node.polls.get();
+        eventually().until(() -> node.polls.get() > polls + 3);
+        assertThat(SEEN).containsExactly("1");
+
+        // The wait begins only when the scheduler has the event back, which one jump could precede.
+        eventually().until(() -> {
+            nodes.advance(Duration.ofHours(1));
+            return acked.size() == 1;
+        });
+
+        assertThat(SEEN).containsExactly("1", "1");
     }
 
     @Test
