@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 class H2RetentionTest extends SharedTablesContract {
 
     private static JdbcConnectionPool pool;
+
+    private DataSource relaySource = pool;
 
     @BeforeAll
     static void open() {
@@ -35,6 +38,22 @@ class H2RetentionTest extends SharedTablesContract {
     @Override
     DataSource dataSource() {
         return pool;
+    }
+
+    @Override
+    DataSource ofRelay() {
+        return relaySource;
+    }
+
+    /** The lock is held throughout, so a longer timeout would only be waited out. */
+    @Test
+    @Override
+    void aLockedRowKeepsNoOtherTableFromBeingCleaned() throws SQLException {
+        JdbcDataSource impatient = new JdbcDataSource();
+        impatient.setURL("jdbc:h2:mem:retention;LOCK_TIMEOUT=100");
+        impatient.setUser("sa");
+        relaySource = impatient;
+        super.aLockedRowKeepsNoOtherTableFromBeingCleaned();
     }
 
     /** As where the relay's data source was away at start, and then leads elsewhere. */
