@@ -73,8 +73,10 @@ public final class ConsumerBeans {
                     && name.equals(other.consumer().idempotentName())
                     && added.selector().overlaps(other.selector())) {
                 throw added.consumer()
-                        .problem("takes the same events as " + other.consumer().name() + ", and both are @Idempotent(\""
-                                + name.get() + "\"), so one would never be called. Give them different names");
+                        .problem(
+                                "takes the same events as " + other.consumer().name() + ", and both are @Idempotent(\""
+                                        + name.get()
+                                        + "\"), so one would never be called. Give them different names; a bean that inherits the method has to override it for that");
             }
         }
         others.add(added);

@@ -182,9 +182,10 @@ public class InboxExtension implements Extension {
             for (String channel : channels) {
                 IdempotentMethod owner = owners.put(method.consumer() + '\n' + channel, method);
                 if (owner != null && !owner.isInheritedWith(method)) {
-                    throw new OutboxConfigurationException("The methods " + name(owner) + " and " + name(method)
-                            + " are both @Idempotent(\"" + method.consumer()
-                            + "\"): only one of them would process each event. Give them different names.");
+                    throw new OutboxConfigurationException(
+                            "The methods " + name(owner) + " and " + name(method)
+                                    + " are both @Idempotent(\"" + method.consumer()
+                                    + "\"): only one of them would process each event. Give them different names; a bean that inherits the method has to override it for that.");
                 }
             }
         }

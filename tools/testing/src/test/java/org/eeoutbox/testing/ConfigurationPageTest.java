@@ -186,7 +186,7 @@ class ConfigurationPageTest {
     /** The readers are private to their packages. */
     private static Object read(String reader, Object... arguments) throws ReflectiveOperationException {
         Method read = Stream.of(Class.forName("org.eeoutbox." + reader).getDeclaredMethods())
-                .filter(method -> method.getName().equals("read"))
+                .filter(method -> method.getName().equals("read") && method.getParameterCount() == arguments.length)
                 .findFirst()
                 .orElseThrow();
         read.setAccessible(true);

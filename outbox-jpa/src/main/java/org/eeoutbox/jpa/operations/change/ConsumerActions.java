@@ -65,7 +65,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 ? ""
                 : " No node has reported this consumer in the last " + ConsumerTable.VALIDITY.toMinutes() + " minutes.";
         return new Outcome(
-                true, state + " now. " + (paused ? afterPause(own, others) : afterResume(own, others)) + idle);
+                true, state + " now. " + (paused ? afterPause(own, others) : afterResume(found.get(), others)) + idle);
     }
 
     private boolean isOfChannel(Row row) {
@@ -103,7 +103,12 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 + " Nodes of release 5 and earlier ignore the pause.";
     }
 
-    private static String afterResume(Subscription own, List<Row> others) {
+    private static String afterResume(Row resumed, List<Row> others) {
+        Subscription own = resumed.subscription();
+        if (resumed.bypassed()) {
+            return "A running deployment has the channel without this consumer, so it gets events only if another one"
+                    + " still has it." + (own.parks() ? " No other consumer gets its parked events." : "");
+        }
         List<Row> paused =
                 others.stream().filter(row -> row.pause().isPresent()).toList();
         return own.parks() || paused.isEmpty()

@@ -101,7 +101,7 @@ public record OverviewQuery(
         return new ChannelStatus(
                 channel,
                 verdict.state(),
-                verdict.reason() + bypassedPauses(channel),
+                withBypassedPauses(verdict.reason(), channel),
                 pending,
                 waiting,
                 quarantined,
@@ -110,7 +110,8 @@ public record OverviewQuery(
                 lag);
     }
 
-    private String bypassedPauses(String channel) {
+    /** The reason may end with an operator's own words.*/
+    private String withBypassedPauses(String reason, String channel) {
         StringBuilder notes = new StringBuilder();
         for (SubscriptionTable.Row row : consumers) {
             Subscription own = row.subscription();
@@ -121,7 +122,7 @@ public record OverviewQuery(
                         + "' delivers the channel to its own consumers.");
             }
         }
-        return notes.toString();
+        return notes.isEmpty() || reason.endsWith(".") ? reason + notes : reason + "." + notes;
     }
 
     private static Instant readySince(EventInfo event) {

@@ -358,7 +358,11 @@ abstract class PauseContract extends Deployed {
 
         pause("billing");
         assertThat(status("orders").state()).isEqualTo(ChannelStatus.State.PAUSED);
-        assertThat(status("orders").reason()).startsWith("The consumer 'billing'");
+        assertThat(status("orders").reason())
+                .startsWith("The consumer 'billing'")
+                .contains("OPS-19. A deployment");
+
+        assertThat(resume("crm")).contains("only if another one still has it").doesNotContain("that it has missed");
     }
 
     @Test
