@@ -20,7 +20,12 @@ public final class JsonProviders {
 
     private JsonProviders() {}
 
-    /** {@return whether the class is one of Johnzon's} */
+    /**
+     * Recognizes Johnzon without loading it.
+     *
+     * @param type any class
+     * @return whether it is one of Johnzon's
+     */
     public static boolean isJohnzon(Class<?> type) {
         return type.getName().startsWith("org.apache.johnzon.");
     }
@@ -30,12 +35,22 @@ public final class JsonProviders {
         return JSONP;
     }
 
-    /** {@return a reader of that provider} */
+    /**
+     * Opens a payload.
+     *
+     * @param json its text
+     * @return a reader of the provider for payloads
+     */
     public static JsonReader reader(Reader json) {
         return READERS.createReader(json);
     }
 
-    /** {@return Yasson, if the given provider is Johnzon and the application or its server has Yasson} */
+    /**
+     * Looks for Yasson as a replacement of Johnzon.
+     *
+     * @param standard the provider that JSON-B has chosen
+     * @return empty unless that is Johnzon, and the application or its server has Yasson
+     */
     public static Optional<JsonbProvider> yassonInsteadOf(JsonbProvider standard) {
         return isJohnzon(standard.getClass())
                 ? load("org.eclipse.yasson.JsonBindingProvider", JsonbProvider.class)
