@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,7 +25,8 @@ class ReceiveLoopTest {
     private final BlockingQueue<Callable<?>> fetches = new LinkedBlockingQueue<>();
     private final Queue<String> messages = new ConcurrentLinkedQueue<>();
     private final Semaphore unblock = new Semaphore(0);
-    private final StatusReporter status = new IncomingChannels().register("orders");
+    private final IncomingChannels channels = new IncomingChannels();
+    private final StatusReporter status = channels.register("orders");
     private final ReceiveLoop<String> loop =
             new ReceiveLoop<>(new Scripted(), this::onNext, failure -> calls.add("error"), status);
 
@@ -77,6 +79,24 @@ class ReceiveLoopTest {
         expect("close", "open");
         assertThat(status.current().state()).isEqualTo(State.NOT_RECEIVING);
         assertThat(status.current().detail()).isEqualTo("refused");
+    }
+
+    @Test
+    void aPauseOfItsChannelDisconnectsAndRevokesItsMessagesUntilTheResume() throws InterruptedException {
+        Assignment received = loop.assignment();
+        channels.pause(Set.of("payments"));
+        loop.request(1);
+        fetch("first");
+        expect("first");
+        assertThat(received.isRevoked()).isFalse();
+
+        channels.pause(Set.of("orders"));
+        expect("finish", "close");
+        assertThat(received.isRevoked()).isTrue();
+
+        channels.pause(Set.of());
+        expect("open");
+        assertThat(loop.assignment().isRevoked()).isFalse();
     }
 
     @Test

@@ -295,6 +295,18 @@ class LoggingListenerTest {
                 UUID.randomUUID(), parked.build(), OptionalLong.of(5), OptionalLong.of(4), Instant.EPOCH, 0, 1);
     }
 
+    /** A row that cannot be read fails without a call, and so without a consumer's decision. */
+    @Test
+    void onlyAParkedEventNamesAConsumerThatWasNotCalled() {
+        listener.failureSettled(new SettledFailure(
+                stored(copyOf(EVENT.id().toString()), "Unreadable", Optional.empty()), Optional.empty()));
+        listener.failureSettled(nacked(Optional.empty()));
+
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(0)).contains("of channel 'orders' failed in the consumer 'billing'");
+        assertThat(lines.get(1)).doesNotContain("consumer");
+    }
+
     @Test
     void theCommandForAParkedEventHasItsOwnId() {
         billingFails(copyOf(EVENT.id().toString()), "shop.Billing.on", new IllegalStateException(), Optional.empty());

@@ -79,7 +79,9 @@ class InspectTest {
 
     @Test
     void showDoesNotStopAtPublished() {
-        assertThat(run("show", EVENT.toString()).out()).contains("state      published", "billing: quarantined");
+        assertThat(run("show", EVENT.toString()).out())
+                .contains("state      published", "billing: quarantined")
+                .contains("copy       " + COPY + " on orders@billing is quarantined");
 
         run("discard", COPY.toString(), "--as", "ann", "--reason", "OPS-18", "--yes");
 

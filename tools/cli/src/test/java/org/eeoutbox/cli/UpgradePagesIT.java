@@ -91,8 +91,8 @@ class UpgradePagesIT {
                 .asString()
                 .startsWith(pending.toString());
         UUID discarded = shop.schedule("3");
-        database.outboxctl(OPERATOR, "discard", whole.toString(), "--reason", "refused");
-        database.outboxctl(OPERATOR, "discard", discarded.toString(), "--reason", "done");
+        database.outboxctl(OPERATOR, "discard", whole.toString(), "--reason", "refused", "--yes");
+        database.asOwner("discard", discarded.toString(), "--reason", "done", "--yes");
         assertThat(database.sql(OPERATOR, blocks.remove()))
                 .singleElement()
                 .asString()

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -109,12 +110,19 @@ final class KafkaNodes implements AutoCloseable {
         return offset == null ? 0 : offset.offset();
     }
 
+    /** The connector registers the channel when the node subscribes, which it does on another thread. */
     static IncomingStatus status(Node node) {
+        if (registered(node).isEmpty()) {
+            TwoNodes.eventually().until(() -> registered(node).isPresent());
+        }
+        return registered(node).orElseThrow();
+    }
+
+    private static Optional<IncomingStatus> registered(Node node) {
         return node.beans(IncomingChannels.class)
                 .flatMap(connector -> connector.statuses().stream())
                 .filter(status -> status.channel().equals("steps"))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     static void awaitState(Node node, IncomingStatus.State state) {
