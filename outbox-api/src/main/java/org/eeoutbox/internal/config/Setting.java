@@ -98,6 +98,10 @@ public enum Setting {
     CONSUMER_PERMANENT_FAILURES("outbox.consumer.<channel>.permanent-failures", ""),
     /** The exceptions that wait without using an attempt. */
     CONSUMER_RETRY_AFTER("outbox.consumer.<channel>.retry-after", ""),
+    /** When a consumer whose calls succeed is diverted. */
+    CONSUMER_PARK_SLOWER_THAN("outbox.consumer.<channel>.park-slower-than", "off", "10ms", "1d"),
+    /** Whether an outage uses no attempts. */
+    CONSUMER_CIRCUIT_BREAKER("outbox.consumer.<channel>.circuit-breaker", "false"),
     /** What becomes of a failed event. */
     CONSUMER_ON_FAILURE("outbox.consumer.<channel>.on-failure", "retry"),
     /** The calls that run at once. */

@@ -164,6 +164,17 @@ public interface ConsumerSupport {
     boolean isDatabaseAvailable();
 
     /**
+     * Takes a connection from the pool that the default store's consumers use, and sends no statement. Blocks while that pool is
+     * exhausted.
+     *
+     * @param action runs while the connection is taken
+     * @throws org.eeoutbox.OutboxStoreException if the pool supplies none
+     */
+    default void holdConnection(Runnable action) {
+        action.run();
+    }
+
+    /**
      * Probes the persistence unit as the current tenant, which may have a login or a pool of its own. May block.
      *
      * @return whether it gets a working connection

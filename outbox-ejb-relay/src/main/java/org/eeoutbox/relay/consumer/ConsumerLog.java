@@ -42,7 +42,7 @@ public enum ConsumerLog implements LogMessage {
     SLOW(
             332,
             Level.WARNING,
-            "The consumer '%s' (%s) has been running for %s with event %s of channel '%s', at %s. If it hangs, set '%s'."),
+            "The consumer '%s' (%s) has been running for %s with event %s of channel '%s', at %s. %s."),
     UNCLAIMED(
             333,
             Level.WARNING,
@@ -51,10 +51,7 @@ public enum ConsumerLog implements LogMessage {
             334,
             Level.WARNING,
             "Event %s of channel '%s' has failed in the consumer '%s'. It is parked for that consumer, and the others go on."),
-    NO_THREADS(
-            335,
-            Level.ERROR,
-            "Channel '%s' delivers nothing, since slow calls occupy all %s of its threads. Set '%s', and give the consumers' clients timeouts of their own."),
+    NO_THREADS(335, Level.ERROR, "Channel '%s' delivers nothing, since slow calls occupy all %s of its threads. %s."),
     DERIVED_GROUP(
             336,
             Level.WARNING,
@@ -91,6 +88,23 @@ public enum ConsumerLog implements LogMessage {
             372,
             Level.WARNING,
             "The consumer '%s' of channel '%s' is paused, but this deployment does not have it, and that pause does not stop these consumers: %s. If one of them has replaced it, pause that one. If no other deployment has it, end its pause with 'outboxctl resume %2$s --consumer %1$s'. Events that were parked for it stay under its name, and no other consumer gets them (docs/contracts.md)."),
+    DIVERTED(
+            373,
+            Level.WARNING,
+            "The consumer '%s' of channel '%s' is diverted%s, since %s. Its new events are parked and delivered from there, so that the channel's other consumers do not wait for it."),
+    NO_LONGER_DIVERTED(374, Level.INFO, "The consumer '%s' of channel '%s' is no longer diverted%s."),
+    CIRCUIT_OPEN(
+            375,
+            Level.WARNING,
+            "The circuit breaker of the consumer '%s' of channel '%s' is open%s, since its calls keep failing and none succeeds. Its events are parked and use no attempts. One is tried every few seconds, and the others follow when that succeeds."),
+    CIRCUIT_CLOSED(
+            376,
+            Level.INFO,
+            "The circuit breaker of the consumer '%s' of channel '%s' is closed%s, since a call has succeeded."),
+    POOL_RESERVED(
+            377,
+            Level.WARNING,
+            "The consumer '%s' of channel '%s' gets no more than its %s running calls, since slow calls would otherwise take the pool's last connections. If its calls are meant to be slow, enlarge the pool."),
     STORE_HELD(
             351,
             Level.WARNING,

@@ -61,6 +61,12 @@ public final class ConsumerPlanner {
             Optional<String> name = Optional.of(source == Source.LOOPBACK ? channel + LOOPBACK : channel)
                     .filter(each -> source != Source.LOCAL);
             ConsumerSettings settings = settings(channel, name);
+            if (!settings.parks()) {
+                IsolationSettings.requireOff(values, channel, settings);
+                methods.keySet()
+                        .forEach(method -> IsolationSettings.requireOff(
+                                values, RetrySettings.scope(channel, method.consumerName()), settings));
+            }
             ConsumerPlan plan = new ConsumerPlan(
                     source,
                     settings,

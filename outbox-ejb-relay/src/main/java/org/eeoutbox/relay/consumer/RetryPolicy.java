@@ -16,7 +16,8 @@ import org.eeoutbox.relay.engine.RelayConfig;
  * @param ownDelays whether a delay is set for the consumer or its channel, rather than for the whole application
  * @param rules the exceptions that are no ordinary failed attempts; of two rules for one class, the first counts
  */
-public record RetryPolicy(RelayConfig.Retry attempts, boolean ownDelays, List<Rule> rules) {
+public record RetryPolicy(
+        RelayConfig.Retry attempts, boolean ownDelays, List<Rule> rules, IsolationSettings isolation) {
 
     /** The limit of a wait, so that a wrong {@code Retry-After} cannot shelve an event for years. */
     static final Duration LONGEST_WAIT = Duration.ofDays(1);
@@ -29,6 +30,10 @@ public record RetryPolicy(RelayConfig.Retry attempts, boolean ownDelays, List<Ru
      * @param retryAfter empty for a permanent failure
      */
     public record Rule(Class<?> type, Optional<Duration> retryAfter) {}
+
+    public RetryPolicy(RelayConfig.Retry attempts, boolean ownDelays, List<Rule> rules) {
+        this(attempts, ownDelays, rules, IsolationSettings.NONE);
+    }
 
     /** Takes only the API's two exceptions for more than a failed attempt. */
     public static RetryPolicy of(RelayConfig.Retry attempts) {

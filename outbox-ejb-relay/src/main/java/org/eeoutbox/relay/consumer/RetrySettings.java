@@ -36,7 +36,9 @@ public final class RetrySettings {
             Setting.CONSUMER_MIN_DELAY,
             Setting.CONSUMER_MAX_DELAY,
             Setting.CONSUMER_PERMANENT_FAILURES,
-            Setting.CONSUMER_RETRY_AFTER);
+            Setting.CONSUMER_RETRY_AFTER,
+            Setting.CONSUMER_PARK_SLOWER_THAN,
+            Setting.CONSUMER_CIRCUIT_BREAKER);
 
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
@@ -144,7 +146,10 @@ public final class RetrySettings {
         boolean ownDelays = reader.get(Setting.CONSUMER_MIN_DELAY, scope).isSet()
                 || reader.get(Setting.CONSUMER_MAX_DELAY, scope).isSet();
         return new RetryPolicy(
-                attempts(scope, fallback.attempts()), ownDelays || fallback.ownDelays(), List.copyOf(rules));
+                attempts(scope, fallback.attempts()),
+                ownDelays || fallback.ownDelays(),
+                List.copyOf(rules),
+                fallback.isolation().with(reader, scope));
     }
 
     private List<String> entries(Setting setting, String scope, Predicate<Setting> replaced) {

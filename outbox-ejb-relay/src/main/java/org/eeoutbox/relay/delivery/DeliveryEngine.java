@@ -38,12 +38,15 @@ import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.Tables;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
+import org.eeoutbox.relay.delivery.schedule.PoolMeter;
+import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.WorkerThreads;
@@ -110,21 +113,26 @@ public final class DeliveryEngine {
         this.threads = threads;
         this.clock = nanoClock;
         Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true);
+        PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
-            add(new ChannelDeliveries(channel, routes, judge, observers, this::parked, nanoClock), defaults);
+            var events = new ChannelDeliveries(
+                    channel, routes, judge, observers, this::parked, /* isolates= */ true, nanoClock);
+            add(events, pool, defaults);
         }
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
 
-    private void add(ChannelDeliveries events, Defaults defaults) {
+    private void add(ChannelDeliveries events, PoolReserve pool, Defaults defaults) {
         String channel = events.channel().name();
         ConsumerSettings settings = events.channel().settings();
         boolean local = events.channel().isLocal();
         int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
+        int apart = events.diverts() ? events.recipients().size() : 0;
         StoreGate gate = new StoreGate(settings, clock, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
-                new CallThreads(concurrency, settings.spareThreads(), threads),
+                new CallThreads(concurrency, settings.spareThreads(), apart, threads),
+                pool,
                 clock,
                 BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
@@ -286,6 +294,15 @@ public final class DeliveryEngine {
                         channel -> channel.consumers().stream()
                                 .map(TypedConsumer::name)
                                 .toList()));
+    }
+
+    /** How the calls of one of those have been going. */
+    public ConsumerIsolation isolation(String channel, String consumer) {
+        return requireNonNull(deliveries.get(channel)).recipients().stream()
+                .filter(each -> each.name().equals(consumer))
+                .findFirst()
+                .orElseThrow()
+                .isolation();
     }
 
     /** The calls that have outlasted their channel's {@code slow-after}, the longest first. */

@@ -32,7 +32,7 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
  * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
- * returns the first failure. Calls have no timeout, and the default store stands for all. Thread-safe.
+ * returns the first failure. Calls are not timed, no circuit breaker opens, and the default store stands for all. Thread-safe.
  */
 public final class ManualDelivery {
 
@@ -52,7 +52,13 @@ public final class ManualDelivery {
         this.store = routes.defaultStore();
         for (ConsumerChannel channel : registry.channels()) {
             ChannelDeliveries events = new ChannelDeliveries(
-                    channel, routes, judge, List.of(), parks ? (name, shard) -> {} : null, System::nanoTime);
+                    channel,
+                    routes,
+                    judge,
+                    List.of(),
+                    parks ? (name, shard) -> {} : null,
+                    /* isolates= */ false,
+                    System::nanoTime);
             deliveries.put(channel.name(), events);
             if (channel.settings().parks()) {
                 events.recipients()

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ClaimCycle {
 
     private static final long ACK_GAP_NANOS = 1_000_000_000;
+    private static final long BACKED_UP_GAP_NANOS = 100_000_000;
     private static final long POOL_CHECK_NANOS = 100_000_000;
     private static final long NOT_EXHAUSTED = -1;
 
@@ -131,7 +132,8 @@ final class ClaimCycle {
             if (channel.destination().tracksSends()
                     || channel.queue().untilNext(now) == 0
                     || transaction.hasSettled()) {
-                left = Math.min(left, lastAckAt + ACK_GAP_NANOS - now);
+                long gap = channel.destination().isBackedUp() ? BACKED_UP_GAP_NANOS : ACK_GAP_NANOS;
+                left = Math.min(left, lastAckAt + gap - now);
             }
             if (!transaction.isBusy() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
                 return;

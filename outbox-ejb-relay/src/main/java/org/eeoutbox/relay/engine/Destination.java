@@ -79,6 +79,11 @@ public interface Destination {
         return false;
     }
 
+    /** Whether sends are waiting for a slow consumer, so that a claim would hold its connection in vain. Must not block. */
+    default boolean isBackedUp() {
+        return false;
+    }
+
     /** What a tracked send is doing, for operators. */
     default String progress(OutboxEvent event) {
         return "";

@@ -48,8 +48,15 @@ public sealed interface SendResult {
             ATTEMPT,
             /** It is only postponed, since nothing is wrong with the event or the channel. */
             WAIT,
+            /** The same, because its consumer's circuit breaker is open. */
+            CIRCUIT_OPEN,
             /** It stays as it is, and the channel pauses. */
             OUTAGE
+        }
+
+        /** Whether the row only waits, without using an attempt. */
+        public boolean postpones() {
+            return kind == Kind.WAIT || kind == Kind.CIRCUIT_OPEN;
         }
 
         /** Whose fault it is, given what the application's classifier has said. */

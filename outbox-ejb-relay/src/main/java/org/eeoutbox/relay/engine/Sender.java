@@ -307,7 +307,7 @@ final class Sender {
 
     private void store(Send send, Decided decided) {
         Failures failures = relay.failures();
-        if (decided.kind() == Decided.Kind.WAIT) {
+        if (decided.postpones()) {
             // Nothing is wrong with the event or with the channel, so there is nothing to classify.
             relay.listeners().aborted(send.event);
             send.batch.fail(send, failures.decided(send.claimed, decided, false));

@@ -110,6 +110,20 @@ public enum Metric {
     /** As this node has last read it. */
     CONSUMER_PAUSED(
             Kind.GAUGE, "outbox.consumer.paused", "1 while an operator has paused the consumer", "channel", "consumer"),
+    /** On this node, for any tenant. */
+    CONSUMER_DIVERTED(
+            Kind.GAUGE,
+            "outbox.consumer.diverted",
+            "1 while the consumer's new events are parked without a call, because it hangs or is slow",
+            "channel",
+            "consumer"),
+    /** On this node, for any tenant. */
+    CONSUMER_CIRCUIT_OPEN(
+            Kind.GAUGE,
+            "outbox.consumer.circuit.open",
+            "1 while the consumer's circuit breaker is open",
+            "channel",
+            "consumer"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
@@ -111,6 +112,9 @@ final class NodeMetrics {
             for (String name : delivery.consumers().getOrDefault(channel, List.of())) {
                 meter.gauge(
                         Metric.CONSUMER_PAUSED, () -> delivery.pauses().isPaused(channel, name) ? 1 : 0, channel, name);
+                ConsumerIsolation isolation = delivery.isolation(channel, name);
+                meter.gauge(Metric.CONSUMER_DIVERTED, () -> isolation.isDiverted() ? 1 : 0, channel, name);
+                meter.gauge(Metric.CONSUMER_CIRCUIT_OPEN, () -> isolation.isCircuitOpen() ? 1 : 0, channel, name);
             }
         }
         Set<String> withoutInbox = new TreeSet<>();

@@ -19,6 +19,7 @@ import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Gate;
+import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -33,7 +34,8 @@ public final class TestDeliveries {
             ConsumerSettings settings, int concurrency, WorkerThreads threads, LongSupplier clock) {
         return new Scheduler(
                 settings,
-                new CallThreads(concurrency, settings.spareThreads(), threads),
+                new CallThreads(concurrency, settings.spareThreads(), 0, threads),
+                new PoolReserve(wanted -> wanted, clock),
                 clock,
                 Batcher.NONE,
                 Gate.OPEN);

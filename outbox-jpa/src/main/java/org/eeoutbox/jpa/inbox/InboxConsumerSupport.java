@@ -173,6 +173,11 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public void holdConnection(Runnable action) {
+        stores.holdDefaultConnection(action);
+    }
+
+    @Override
     public boolean canTenantConnect() {
         return inbox.canConnect();
     }

@@ -111,7 +111,7 @@ public final class BatchDelivery implements Batcher {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (Recipient consumer : consumers) {
-            if (consumer.isPaused() || channel.isPaused()) {
+            if (consumer.isBypassed(tenant) || channel.isPaused()) {
                 continue;
             }
             ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);

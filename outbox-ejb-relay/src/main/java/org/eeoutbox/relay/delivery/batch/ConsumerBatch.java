@@ -12,6 +12,8 @@ import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.consumer.TypedConsumer.Selection;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class ConsumerBatch {
     /** Adds an event, unless it has to be delivered singly. */
     boolean add(Member member) {
         try {
-            Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty());
+            Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty(), /* free= */ false);
             Selection selection = recipient.select(member.route().event(), tenant, attempt);
             return selection.calls().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
@@ -92,6 +94,7 @@ final class ConsumerBatch {
     private boolean callAll(SharedTransaction transaction, TenantScope steps) {
         consumer.begin(transaction, steps);
         Call last = null;
+        ConsumerTurn turn = null;
         for (int i = 0; i < events.size() && transaction.difference().isEmpty(); i++) {
             Selection selection = events.get(i).selection();
             if (selection.calls().isEmpty()) {
@@ -99,13 +102,19 @@ final class ConsumerBatch {
             }
             for (Call call : selection.calls()) {
                 last = call;
+                turn = recipient.turn(events.get(i).member().route(), Subject.EVENT);
                 last.outcome().join(transaction);
-                if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last)) {
+                if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last, turn)) {
                     withdrawn = true;
                     return false;
                 }
-                failure = recipient.observed(call, steps);
+                failure = recipient.observed(call, steps, turn);
                 withdrawn = !watch.end();
+                if (failure.isPresent()) {
+                    turn.failed();
+                } else {
+                    turn.succeeded();
+                }
                 if (failure.isEmpty() && transaction.hasCallCommitted()) {
                     return true;
                 }
@@ -118,13 +127,13 @@ final class ConsumerBatch {
             return false;
         }
         // The application's code runs during the commit too, so that is watched as a repetition of the last call.
-        watchingCommit = last != null && begin(last);
+        watchingCommit = last != null && turn != null && begin(last, turn);
         withdrawn = last != null && !watchingCommit;
         return !withdrawn;
     }
 
-    private boolean begin(Call call) {
-        return watch.begin(call) == Watch.Admission.GRANTED;
+    private boolean begin(Call call, ConsumerTurn turn) {
+        return watch.begin(call, turn) == Watch.Admission.GRANTED;
     }
 
     /** Whether an event was taken from the batch, or the batch from its thread. Its other consumers then get no turn. */

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
@@ -170,7 +171,8 @@ public final class CopyDelivery extends Delivery {
                 return entry.after(instead.get());
             }
         }
-        Action action = consumer.call(entry, route, request ? Optional.of(row.id()) : Optional.empty(), watch);
+        Subject subject = copy.isUntried() ? Subject.NEW_COPY : Subject.RETRIED_COPY;
+        Action action = consumer.call(entry, route, subject, request ? Optional.of(row.id()) : Optional.empty(), watch);
         consumer.logRecovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }

@@ -7,6 +7,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
@@ -88,7 +89,7 @@ final class EventDelivery extends Delivery {
             whole().after(Verdict.NotCalled.STORE_FOUND);
             return true;
         }
-        for (Recipient consumer : channel.recipients()) {
+        for (Recipient consumer : channel.suspectsLast()) {
             Entry entry = entry(consumer.name());
             if (entry.awaitsTurn() && serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
                 return false;
@@ -116,20 +117,46 @@ final class EventDelivery extends Delivery {
             if (held != null) {
                 return held;
             }
-            Action action = consumer.call(entry, route, Optional.empty(), watch);
-            consumer.logRecovery(entry, route.event(), row);
-            return hold != null && action.is(Action.Type.PARK)
-                    ? park(consumer, hold, entry, route, action.failure().orElse(null))
-                    : action;
+            // A redelivery that has passed its aggregate's parked events would take effect after them if it were
+            // diverted.
+            boolean passes = row == null && hold != null && consumer.isBypassed(route) && hold.hasQueue(route);
+            return call(consumer, entry, route, passes ? Subject.UNDIVERTABLE_EVENT : Subject.EVENT, watch);
         } catch (RuntimeException e) {
             return consumer.afterOwnFailure(entry, e);
+        }
+    }
+
+    private Action call(Recipient consumer, Entry entry, Route route, Subject subject, Watch watch) {
+        Action action = consumer.call(entry, route, subject, Optional.empty(), watch);
+        consumer.logRecovery(entry, route.event(), row());
+        Hold hold = consumer.hold();
+        if (hold == null || !action.is(Action.Type.PARK)) {
+            return action;
+        }
+        Failure failure = action.failure().orElse(null);
+        try {
+            return park(consumer, hold, entry, route, failure);
+        } catch (OutboxMessageException unstorable) {
+            if (failure == null) {
+                return subject == Subject.EVENT && !consumer.isPaused()
+                        ? call(consumer, entry, route, Subject.UNDIVERTABLE_EVENT, watch)
+                        : entry.withoutParking(Verdict.NotCalled.PAUSED);
+            }
+            // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
+            return failure.kind() == Verdict.Kind.WAIT
+                    ? entry.withoutParking(failure)
+                    : consumer.afterOwnFailure(entry, unstorable);
         }
     }
 
     /** Null if the aggregate has no parked events that must come first. */
     private @Nullable Action waitBehindParked(Recipient consumer, Hold hold, Entry entry, Route route) {
         if (hold.followsScheduled(route)) {
-            return park(consumer, hold, entry, route, null);
+            try {
+                return park(consumer, hold, entry, route, null);
+            } catch (OutboxMessageException unstorable) {
+                return entry.withoutParking(Verdict.NotCalled.PAUSED);
+            }
         }
         LocalRow row = row();
         if (row != null && row.isClaimed() && hold.isClear(route, row.queues())) {
@@ -139,8 +166,8 @@ final class EventDelivery extends Delivery {
             Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
             Verdict verdict = hold.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
-                boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && consumer.isPaused();
-                Action action = entry.after(stuck ? Verdict.NotCalled.PAUSED : verdict);
+                boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
+                Action action = entry.after(stuck ? Verdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
                 return action.is(Action.Type.PARK)
                         ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
                         : action;
@@ -168,7 +195,8 @@ final class EventDelivery extends Delivery {
             if (verdict == null) {
                 continue;
             }
-            boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isPaused());
+            boolean stuck =
+                    verdict == Verdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isBypassed(route));
             Action action = entry.after(stuck ? Verdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
             if (!action.is(Action.Type.PARK)) {
                 return action;
@@ -186,31 +214,23 @@ final class EventDelivery extends Delivery {
         return null;
     }
 
-    /** Starts a queue, after a failure or else because the consumer is paused or is catching up on scheduled events. */
+    /**
+     * Starts a queue, after a failure or else because the consumer is paused, diverted or catching up on scheduled events.
+     *
+     * @throws OutboxMessageException if the event cannot be stored
+     */
     private Action park(Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure) {
         LocalRow row = row();
         if (row != null) {
             row.queues().forget(hold, route.home());
         }
-        Optional<UUID> id;
-        try {
-            OutboxMessage copy =
-                    channel.copy(consumer, route.event(), route.home().aggregate());
-            if (failure != null) {
-                copy = RecordedFailure.addTo(copy, failure);
-            } else if (route.isScheduled()) {
-                copy = ParkedCopy.inTurn(copy);
-            }
-            id = hold.parkFailed(route, copy, original());
-        } catch (OutboxMessageException unstorable) {
-            if (failure == null) {
-                return entry.withoutParking(Verdict.NotCalled.PAUSED);
-            }
-            // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
-            return failure.kind() == Verdict.Kind.WAIT
-                    ? entry.withoutParking(failure)
-                    : consumer.afterOwnFailure(entry, unstorable);
+        OutboxMessage copy = channel.copy(consumer, route.event(), route.home().aggregate());
+        if (failure != null) {
+            copy = RecordedFailure.addTo(copy, failure);
+        } else if (route.isScheduled()) {
+            copy = ParkedCopy.inTurn(copy);
         }
+        Optional<UUID> id = hold.parkFailed(route, copy, original());
         if (id.isPresent() && failure != null) {
             consumer.logParked(route.event());
         }

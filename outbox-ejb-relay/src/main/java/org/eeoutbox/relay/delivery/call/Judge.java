@@ -42,6 +42,10 @@ public final class Judge {
                 consumers.channels().stream().anyMatch(each -> each.settings().batchSize() > 1);
     }
 
+    boolean isStopping() {
+        return stopping.getAsBoolean();
+    }
+
     /** Goes by the exception alone. That is enough for the outbox's own work around a call, which hides no cause. */
     Failure classify(RetryPolicy policy, String where, Throwable cause) {
         if (RedactedException.original(cause) instanceof TenantException problem

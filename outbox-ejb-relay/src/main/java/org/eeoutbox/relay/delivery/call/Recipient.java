@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery.call;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Action;
@@ -33,6 +37,7 @@ public final class Recipient {
 
     private final TypedConsumer consumer;
     private final @Nullable Hold hold;
+    private final ConsumerIsolation isolation;
     private final Judge judge;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
@@ -43,11 +48,13 @@ public final class Recipient {
     Recipient(
             TypedConsumer consumer,
             @Nullable Hold hold,
+            ConsumerIsolation isolation,
             Judge judge,
             List<CallObserver> observers,
             LogLimiter limiter) {
         this.consumer = consumer;
         this.hold = hold;
+        this.isolation = isolation;
         this.judge = judge;
         this.observers = observers;
         this.limiter = limiter;
@@ -76,19 +83,39 @@ public final class Recipient {
         return hold;
     }
 
+    public ConsumerIsolation isolation() {
+        return isolation;
+    }
+
+    /** Whether the event would be parked without a call, so that its aggregate's parked events will not drain soon either. */
+    public boolean isBypassed(Route route) {
+        return paused || isolation.parksEvents(route.owned().tenant());
+    }
+
+    public ConsumerTurn turn(Route route, Subject subject) {
+        return new ConsumerTurn(isolation, name(), route, subject);
+    }
+
     /**
      * Calls the consumer, and again for as long as the rules ask for that at once.
      *
      * @param request the id of the operator's request to reprocess the event, if this is one
      */
-    Action call(Entry entry, Route route, Optional<UUID> request, Watch watch) {
+    Action call(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
         Entry.Timeout earlier = entry.takeTimeout().orElse(null);
         if (earlier != null) {
-            return entry.after(judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route));
+            Verdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
+            ConsumerTurn turn = turn(route, subject);
+            turn.called(consumer.channel()
+                    .settings()
+                    .timeout()
+                    .orElse(Duration.ZERO)
+                    .toNanos());
+            return entry.after(turn.failed(verdict, entry));
         }
         Action action;
         do {
-            action = entry.after(callMethods(route, entry.next(request), watch));
+            action = entry.after(takeTurn(entry, route, turn(route, subject), request, watch));
         } while (action.is(Action.Type.REPEAT));
         return action;
     }
@@ -99,7 +126,8 @@ public final class Recipient {
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
-    private Verdict callMethods(Route route, Attempt attempt, Watch watch) {
+    private Verdict takeTurn(Entry entry, Route route, ConsumerTurn turn, Optional<UUID> request, Watch watch) {
+        Attempt attempt = entry.next(request, turn.isFree());
         TypedConsumer.Selection selection;
         try {
             selection = select(route.event(), route.scope(), attempt);
@@ -109,14 +137,39 @@ public final class Recipient {
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return judge.afterCall(consumer, failedBeforeCall(route.event(), e), route);
         }
-        if (paused && !selection.calls().isEmpty()) {
-            return Verdict.NotCalled.PAUSED;
+        if (selection.calls().isEmpty()) {
+            return Verdict.DONE;
         }
+        Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(watch, this::isWithdrawn);
+        Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch) : refusal;
+        if (verdict == Verdict.NotCalled.DEFERRED && judge.isStopping()) {
+            return Verdict.ABANDONED;
+        }
+        if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
+            return verdict;
+        }
+        // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
+        Verdict judged = attempt.knownAsLast().get()
+                ? judge.afterFinalCall(failure, route)
+                : judge.afterCall(consumer, failure, route);
+        return turn.failed(judged, entry);
+    }
+
+    /** Whether an event that waits for its call has to give up. */
+    private boolean isWithdrawn() {
+        return paused || judge.isStopping();
+    }
+
+    /** Returns the first failure, which has not been judged yet. */
+    private Verdict callMethods(List<Call> calls, Route route, ConsumerTurn turn, Watch watch) {
         Failure first = null;
-        for (Call call : selection.calls()) {
-            Watch.Admission admission = watch.begin(call);
+        for (Call call : calls) {
+            Watch.Admission admission = watch.begin(call, turn);
             if (admission == Watch.Admission.WITHDRAWN) {
                 return Verdict.ABANDONED;
+            }
+            if (admission == Watch.Admission.NO_ROOM) {
+                return turn.withoutRoom(watch, this::isWithdrawn);
             }
             if (admission == Watch.Admission.STILL_IN_BATCH) {
                 return Verdict.NotCalled.STILL_IN_BATCH;
@@ -125,8 +178,9 @@ public final class Recipient {
             if (admission == Watch.Admission.STILL_RUNNING) {
                 thrown = Optional.of(CallTimeoutException.stillRunning(
                         call, consumer.channel().settings()));
+                turn.called(0);
             } else {
-                thrown = observed(call, route.scope());
+                thrown = observed(call, route.scope(), turn);
                 if (!watch.end()) {
                     return Verdict.ABANDONED;
                 }
@@ -136,13 +190,11 @@ public final class Recipient {
                 first = first == null ? failure : first;
             }
         }
-        if (first == null) {
-            return Verdict.DONE;
+        if (first != null) {
+            return first;
         }
-        // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
-        return attempt.knownAsLast().get()
-                ? judge.afterFinalCall(first, route)
-                : judge.afterCall(consumer, first, route);
+        turn.succeeded();
+        return Verdict.DONE;
     }
 
     /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */
@@ -151,10 +203,12 @@ public final class Recipient {
     }
 
     /** Makes one call between the observers, and returns what it has thrown. */
-    public Optional<Throwable> observed(Call call, TenantScope tenant) {
+    public Optional<Throwable> observed(Call call, TenantScope tenant, ConsumerTurn turn) {
         Deque<CallObserver.Ending> endings = new ArrayDeque<>(2);
         observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
+        long start = turn.now();
         Optional<Throwable> thrown = call.run(tenant);
+        turn.called(turn.now() - start);
         endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
         return thrown;
     }

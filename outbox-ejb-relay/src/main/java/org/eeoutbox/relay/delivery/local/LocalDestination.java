@@ -148,8 +148,17 @@ public final class LocalDestination implements Destination {
     }
 
     @Override
+    public boolean isBackedUp() {
+        return shared.source().hasDeferredJobs();
+    }
+
+    @Override
     public String progress(OutboxEvent event) {
-        return Optional.ofNullable(sends.get(event.id()))
+        Job job = sends.get(event.id());
+        if (job != null && shared.scheduler().isDeferred(job)) {
+            return "It is next, but its consumer's calls are slow or failing, so it has not been called yet.";
+        }
+        return Optional.ofNullable(job)
                 .flatMap(shared.scheduler()::progress)
                 .map(call -> call.method() + " has been running for "
                         + call.elapsed().toSeconds() + " s.")

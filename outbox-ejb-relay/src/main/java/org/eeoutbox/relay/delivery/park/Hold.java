@@ -95,6 +95,12 @@ public final class Hold {
                         .collect(toSet());
     }
 
+    /** Whether an event's aggregate has parked events. That takes a query. */
+    public boolean hasQueue(Route route) {
+        return route.queues().stream()
+                .anyMatch(queue -> queue.store().parking().get().state(key(queue.aggregate())) != Parking.State.EMPTY);
+    }
+
     /** The first copy of a queue, if it has one. */
     public Optional<EventOrder> first(Route.Queue queue) {
         return queue.store().parking().get().first(key(queue.aggregate()), 1).stream()
@@ -195,7 +201,7 @@ public final class Hold {
                         .isPresent();
     }
 
-    /** Like {@link #park}, after a failure or during a pause, so for an event that the inbox may not have seen. */
+    /** Like {@link #park}, after a failure or without a call, so for an event that the inbox may not have seen. */
     public Optional<UUID> parkFailed(Route route, OutboxMessage copy, @Nullable OutboxEvent row) {
         Optional.of(new EventOrder(copy.headers()))
                 .filter(this::isOrderedByInbox)

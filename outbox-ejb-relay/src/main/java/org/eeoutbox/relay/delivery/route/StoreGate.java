@@ -89,6 +89,11 @@ public final class StoreGate implements Gate {
     }
 
     @Override
+    public synchronized void movedApart(Job.Task task, boolean wasSlow) {
+        doubt(task);
+    }
+
+    @Override
     public synchronized void ended(Job.Task task, boolean wasSlow) {
         if (task instanceof Task ofStore && ofStore.affinity().metOutage()) {
             doubt(task);

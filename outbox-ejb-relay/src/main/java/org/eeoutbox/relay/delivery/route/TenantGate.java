@@ -166,6 +166,17 @@ public final class TenantGate implements Gate {
         update();
     }
 
+    /** Such a run must not count against its tenant, whose other consumers still have to be called. */
+    @Override
+    public void movedApart(Job.Task task, boolean wasSlow) {
+        stores.movedApart(task, wasSlow);
+        running.stream()
+                .filter(run -> run.task.equals(task) && run.slow == wasSlow)
+                .findFirst()
+                .ifPresent(running::remove);
+        update();
+    }
+
     @Override
     public void ended(Job.Task task, boolean wasSlow) {
         stores.ended(task, wasSlow);

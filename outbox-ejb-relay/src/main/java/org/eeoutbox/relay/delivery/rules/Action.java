@@ -65,13 +65,14 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
         if (type == Type.ACK || type == Type.RELEASE) {
             return type == Type.ACK ? SendResult.ACKED : SendResult.ABORTED;
         }
+        Failure reason = failure.orElseThrow();
         Decided.Kind kind =
                 switch (type) {
                     case SUSPEND -> Decided.Kind.OUTAGE;
-                    case WAIT -> Decided.Kind.WAIT;
+                    case WAIT ->
+                        reason.kind() == Verdict.Kind.CIRCUIT_OPEN ? Decided.Kind.CIRCUIT_OPEN : Decided.Kind.WAIT;
                     default -> Decided.Kind.ATTEMPT;
                 };
-        Failure reason = failure.orElseThrow();
         return new Decided(
                 kind, reason.where(), reason.cause(), givesUp() ? Optional.empty() : Optional.of(delay), consumer);
     }

@@ -27,6 +27,7 @@ public final class Entry {
 
     private volatile long dueAt;
     private volatile boolean ofLatestRun;
+    private volatile boolean callIsFree;
     private volatile @Nullable Timeout timeout;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
@@ -45,9 +46,18 @@ public final class Entry {
         return rules.source();
     }
 
-    /** What the consumer is told about its next call. */
-    public Attempt next(Optional<UUID> request) {
-        return new Attempt(tally.attempts() + 1, rules.isLastAttempt(tally), request);
+    /** What the consumer is told about its next call. A free call begins while its circuit breaker is open. */
+    public Attempt next(Optional<UUID> request, boolean free) {
+        callIsFree = free;
+        return new Attempt(tally.attempts() + 1, !free && rules.isLastAttempt(tally), request);
+    }
+
+    /**
+     * Whether the failure of the latest call uses no attempt. The circuit breaker may have opened or closed during the call, but the
+     * consumer has been told whether the attempt is the last, and that holds.
+     */
+    public boolean isExcused(boolean breakerIsOpen) {
+        return callIsFree || (breakerIsOpen && !rules.isLastAttempt(tally));
     }
 
     /** Counts a verdict, and returns what follows from it. */

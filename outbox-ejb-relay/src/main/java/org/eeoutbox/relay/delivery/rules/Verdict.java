@@ -1,12 +1,24 @@
 package org.eeoutbox.relay.delivery.rules;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** How one consumer's turn at an event has ended. It is made once, and only {@link Rules} decides what follows from it. */
 public sealed interface Verdict {
 
     Verdict DONE = new Done();
     Verdict ABANDONED = new Abandoned();
+
+    /** The failure behind a verdict, even if the call is repeated first. */
+    static Optional<Failure> failureOf(Verdict verdict) {
+        if (verdict instanceof Conflict conflict) {
+            return Optional.of(conflict.otherwise());
+        }
+        if (verdict instanceof LostConnection lost) {
+            return Optional.of(lost.otherwise());
+        }
+        return verdict instanceof Failure failure ? Optional.of(failure) : Optional.empty();
+    }
 
     /** The consumer needs nothing more of the event. */
     record Done() implements Verdict {}
@@ -25,7 +37,11 @@ public sealed interface Verdict {
         /** The event's call from an aborted batch has not returned yet. */
         STILL_IN_BATCH,
         /** The store of the event's tenant has only now become known, and the scheduler may be holding its events back. */
-        STORE_FOUND
+        STORE_FOUND,
+        /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */
+        DIVERTED,
+        /** The consumer cannot take another call yet, and the scheduler knows when it can. */
+        DEFERRED
     }
 
     /** The call has lost a deadlock, which a batch may have caused. If that keeps happening, it is an ordinary failure. */
@@ -38,7 +54,7 @@ public sealed interface Verdict {
      * The call has failed.
      *
      * @param where the method that has failed, or else the consumer or the channel
-     * @param delay the wait that the consumer has asked for, or that for an unavailable tenant; zero for the other kinds
+     * @param delay the wait that the consumer has asked for, or that for an unavailable tenant or an open circuit breaker; zero for the other kinds
      */
     record Failure(Kind kind, String where, Throwable cause, Duration delay) implements Verdict {
 
@@ -57,6 +73,8 @@ public sealed interface Verdict {
         PERMANENT,
         /** Any other exception, a nack or a timeout. */
         FAILED,
+        /** The same while the consumer's circuit breaker is open, or a call that the breaker has prevented. */
+        CIRCUIT_OPEN,
         /** The event's tenant is missing or unknown, or cannot be entered. */
         NO_TENANT,
         /** The consumer has asked to be called later. */

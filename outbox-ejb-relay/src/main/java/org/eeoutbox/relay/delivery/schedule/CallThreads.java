@@ -6,10 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
-/** The threads of a {@link Scheduler}: its concurrency, and a spare one for each slow call. Guarded by its lock. */
+/**
+ * The threads of a {@link Scheduler}: its concurrency, a spare one for each slow call, and one for each call that runs apart. Guarded
+ * by its lock.
+ */
 public final class CallThreads {
 
     private final int concurrency;
@@ -21,16 +25,34 @@ public final class CallThreads {
     private final Deque<Executor> contexts = new ArrayDeque<>();
 
     private int slow;
+
+    /** Those of the slow calls that take no spare thread. The {@link CallLimit} bounds them. */
+    private int apart;
+
     private volatile int usable;
 
-    /** Call it on a thread of the application, whose context the calls get. */
-    public CallThreads(int concurrency, int spare, WorkerThreads factory) {
+    /**
+     * Call it on a thread of the application, whose context the calls get.
+     *
+     * @param consumersApart how many consumers may have calls that run apart
+     */
+    public CallThreads(int concurrency, int spare, int consumersApart, WorkerThreads factory) {
         this.concurrency = concurrency;
         this.spare = spare;
         this.factory = factory;
-        for (int i = 0; i < concurrency + spare; i++) {
+        int most = concurrency + spare + consumersApart * mostCalls(/* expectedSlow= */ false);
+        for (int i = 0; i < most; i++) {
             contexts.add(factory.parts());
         }
+    }
+
+    int concurrency() {
+        return concurrency;
+    }
+
+    /** A consumer that has so many calls begins no other. */
+    int mostCalls(boolean expectedSlow) {
+        return concurrency + spare + (expectedSlow ? 0 : concurrency);
     }
 
     /** The threads that are not occupied by slow calls; none before the first {@link #fill}. Needs no lock. */
@@ -47,8 +69,13 @@ public final class CallThreads {
         usable = wanted() - slow;
     }
 
+    void addApart(int change) {
+        apart += change;
+        usable = wanted() - slow;
+    }
+
     boolean areAllSlow() {
-        return slow >= concurrency + spare;
+        return slow - apart >= concurrency + spare;
     }
 
     boolean areTooMany() {
@@ -64,7 +91,7 @@ public final class CallThreads {
     }
 
     private int wanted() {
-        return concurrency + Math.min(slow, spare);
+        return concurrency + apart + Math.min(slow - apart, spare);
     }
 
     /** Starts the missing threads, and returns whether all that are wanted exist. */
@@ -83,6 +110,17 @@ public final class CallThreads {
             }
         }
         return true;
+    }
+
+    /** Waits for threads to end, at most until a {@link System#nanoTime()}. Call it without the lock. */
+    static void join(List<Thread> threads, long deadline) {
+        try {
+            for (Thread thread : threads) {
+                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Creates a thread besides those that take jobs. */

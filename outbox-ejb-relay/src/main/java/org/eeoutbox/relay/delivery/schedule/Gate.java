@@ -13,6 +13,9 @@ public interface Gate {
     /** A run has outlasted {@code slow-after}. */
     default void becameSlow(Job.Task task) {}
 
+    /** A run's consumer is at fault, and the run no longer takes one of the channel's threads. It may not have been slow before. */
+    default void movedApart(Job.Task task, boolean wasSlow) {}
+
     /** A run has ended. */
     default void ended(Job.Task task, boolean wasSlow) {}
 }

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.schedule;
 
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +66,18 @@ public final class Job {
     /** It has been run, singly or in a batch. */
     boolean tried;
 
+    /** Set while it waits until its consumer can take a call, and tells whether that wait is over. */
+    @Nullable
+    BooleanSupplier deferredUntil;
+
     Job(Scheduler.Source source, Object lane, Task task) {
         this.source = source;
         this.lane = lane;
         this.task = task;
+    }
+
+    boolean isDeferralOver() {
+        return deferredUntil != null && (cancelled || deferredUntil.getAsBoolean());
     }
 
     boolean canShareBatchWith(Job other) {

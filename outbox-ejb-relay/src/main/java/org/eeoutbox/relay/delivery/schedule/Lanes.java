@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -101,7 +102,7 @@ final class Lanes {
     /** Makes some delayed jobs ready before they are due. */
     void advance(Predicate<Job> which) {
         List<Job> early = delayed.stream().filter(which).toList();
-        delayed.removeIf(which);
+        delayed.removeAll(Set.copyOf(early));
         early.forEach(this::makeReady);
     }
 

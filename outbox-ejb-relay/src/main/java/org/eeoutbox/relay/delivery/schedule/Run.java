@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -35,7 +36,22 @@ final class Run {
     /** Its jobs have gone to other threads, so its own result no longer counts. */
     boolean abandoned;
 
+    /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
+    boolean apart;
+
+    /** Its current call counts in the {@link PoolReserve}. */
+    boolean inReserve;
+
+    /** Set if its job is to wait for a consumer afterwards; see {@link Watch#defer}. */
+    @Nullable
+    BooleanSupplier deferredUntil;
+
     private @Nullable Call call;
+    private CallTerms terms = CallTerms.ORDINARY;
+
+    /** That of its latest call. */
+    private String consumer = "";
+
     private final long takenAt;
     private int calls;
     private long startedAt;
@@ -86,13 +102,15 @@ final class Run {
         return exceeds(phase() == Phase.COMMITTED ? timeout.multipliedBy(calls) : timeout, now);
     }
 
-    /** Reports how long its events have taken, unless it has made no call. */
+    /** Reports how long its events have taken, unless it has made no call. A consumer that runs apart joins no batch. */
     void reportTo(Batcher batcher, long now) {
-        batcher.observe(Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
+        batcher.observe(apart ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
     }
 
-    void begin(Call begun, long now) {
+    void begin(Call begun, CallTerms ofCall, long now) {
         call = begun;
+        terms = ofCall;
+        consumer = begun.consumer();
         calls++;
         startedAt = now;
         interrupted = false;
@@ -105,6 +123,25 @@ final class Run {
 
     Optional<Call> call() {
         return Optional.ofNullable(call);
+    }
+
+    /** Those of its latest call. */
+    CallTerms terms() {
+        return terms;
+    }
+
+    boolean isCalling(String name) {
+        return call != null && hasCalled(name);
+    }
+
+    /** Whether its latest call was that consumer's. */
+    boolean hasCalled(String name) {
+        return consumer.equals(name);
+    }
+
+    /** Whether its current call is to leave the channel's threads now. */
+    boolean mustMoveApart(long now) {
+        return call != null && terms.runsApart(now - startedAt) && !apart;
     }
 
     /** Whether the current call has taken so long, or else the work since the last call, which may wait for a lock or a connection. */

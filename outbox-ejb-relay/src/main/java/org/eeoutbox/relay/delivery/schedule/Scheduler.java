@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,6 +20,7 @@ import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.delivery.schedule.PoolReserve.Room;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +31,8 @@ public final class Scheduler {
 
     private static final long TICK_NANOS = 100_000_000;
 
-    /** What follows a task that has thrown, which is a defect or a lack of memory. */
-    private static final Job.Next AGAIN_SOON =
-            Job.Next.retryAfter(Duration.ofSeconds(1).toNanos());
+    /** A deferred job runs again after so long at the latest, and so notices what else has happened to its event. */
+    private static final long MAX_DEFERRAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** A submitter of jobs. Each may keep all threads busy, and they take turns. */
     public final class Source {
@@ -41,8 +40,10 @@ public final class Scheduler {
         private final Batcher batching;
         private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-        /** The number of its jobs that are ready, or running and not slow. */
+        /** The number of its jobs that are ready, deferred, or running and not slow. */
         private final AtomicInteger load = new AtomicInteger();
+
+        private final AtomicInteger deferred = new AtomicInteger();
 
         private Source(Batcher batching) {
             this.batching = batching;
@@ -74,6 +75,11 @@ public final class Scheduler {
             return read(() -> lanes.has(lane));
         }
 
+        /** Whether some of its jobs wait until their consumer can take a call. */
+        public boolean hasDeferredJobs() {
+            return deferred.get() > 0;
+        }
+
         /** How many more of its jobs could start now. */
         public int capacity() {
             // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
@@ -103,6 +109,7 @@ public final class Scheduler {
     private final Set<Run> runs = new HashSet<>();
     private final CallThreads threads;
     private final Watchdog watchdog;
+    private final CallLimit limit;
     private final Thread supervisor;
     private final LogLimiter limiter;
 
@@ -112,7 +119,12 @@ public final class Scheduler {
     private volatile boolean closed;
 
     public Scheduler(
-            ConsumerSettings settings, CallThreads threads, LongSupplier nanoClock, Batcher batcher, Gate gate) {
+            ConsumerSettings settings,
+            CallThreads threads,
+            PoolReserve pool,
+            LongSupplier nanoClock,
+            Batcher batcher,
+            Gate gate) {
         this.settings = settings;
         this.threads = threads;
         this.clock = nanoClock;
@@ -120,6 +132,7 @@ public final class Scheduler {
         this.gate = gate;
         this.limiter = new LogLimiter(nanoClock);
         this.watchdog = new Watchdog(this, settings, threads, limiter);
+        this.limit = new CallLimit(settings, threads, pool, limiter);
         this.supervisor = threads.aside(this::supervise);
     }
 
@@ -144,7 +157,12 @@ public final class Scheduler {
     }
 
     private void onReady(Job job) {
-        job.source.load.incrementAndGet();
+        if (job.deferredUntil == null) {
+            job.source.load.incrementAndGet();
+        } else {
+            job.deferredUntil = null;
+            job.source.deferred.decrementAndGet();
+        }
         work.signal();
     }
 
@@ -180,6 +198,11 @@ public final class Scheduler {
     /** The job's current call, if it is in one. */
     public Optional<SlowCall> progress(Job job) {
         return describe(run -> run.has(job)).stream().findFirst();
+    }
+
+    /** Whether the job waits until its consumer can take a call. */
+    public boolean isDeferred(Job job) {
+        return read(() -> job.deferredUntil != null);
     }
 
     /** The calls that have outlasted {@code slow-after}. */
@@ -252,7 +275,7 @@ public final class Scheduler {
 
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
     private void execute(Run run, Executor context) {
-        Execution execution = new Execution(run);
+        Execution execution = new Execution(this, limit, run);
         try {
             Thread.interrupted();
             context.execute(execution);
@@ -262,49 +285,46 @@ public final class Scheduler {
         if (closed) {
             return;
         }
-        locked(() -> release(run, execution.next));
-        Runnable finish = execution.next.finish();
+        locked(() -> release(run, execution.next()));
+        Runnable finish = execution.next().finish();
         if (finish != null && !run.abandoned) {
             finish.run();
         }
         announceCapacity();
     }
 
-    /** Runs a task, and keeps its run up to date with its calls. */
-    private final class Execution implements Runnable, Watch {
-        private final Run run;
-        private Job.Next next = AGAIN_SOON;
-
-        Execution(Run run) {
-            this.run = run;
-        }
-
-        @Override
-        public void run() {
-            next = run.task().run(this);
-        }
-
-        @Override
-        public Admission begin(Call call) {
-            return read(() -> {
-                long now = clock.getAsLong();
-                Admission admission = stopped ? Admission.WITHDRAWN : watchdog.admit(run, call, runs, now);
-                if (admission == Admission.GRANTED) {
-                    run.begin(call, now);
+    /** Begins a call if it may. The limit applies only to a consumer's first call in a run, so that its turn is not cut in two. */
+    Watch.Admission admit(Run run, Call call, CallTerms terms) {
+        return read(() -> {
+            long now = clock.getAsLong();
+            Watch.Admission admission = stopped ? Watch.Admission.WITHDRAWN : watchdog.admit(run, call, runs, now);
+            if (admission != Watch.Admission.WITHDRAWN
+                    && !run.hasCalled(call.consumer())
+                    && limit.room(call.consumer(), terms, runs, now) != Room.ENOUGH) {
+                return Watch.Admission.NO_ROOM;
+            }
+            if (admission == Watch.Admission.GRANTED) {
+                run.begin(call, terms, now);
+                limit.count(run, runs);
+                if (run.mustMoveApart(now)) {
+                    moveApart(run);
                 }
-                return admission;
-            });
-        }
+            }
+            return admission;
+        });
+    }
 
-        @Override
-        public boolean end() {
-            boolean stillOurs = read(() -> {
-                run.end(clock.getAsLong());
-                return !run.abandoned && !run.cancelled && !closed;
-            });
-            Thread.interrupted();
-            return stillOurs;
-        }
+    Room room(Call call, CallTerms terms) {
+        return read(() -> limit.room(call.consumer(), terms, runs, clock.getAsLong()));
+    }
+
+    /** Returns whether the job is still this run's. */
+    boolean endCall(Run run) {
+        return read(() -> {
+            run.end(clock.getAsLong());
+            limit.release(run);
+            return !run.abandoned && !run.cancelled && !closed;
+        });
     }
 
     private void unexpected(Throwable cause) {
@@ -316,7 +336,11 @@ public final class Scheduler {
     private void release(Run run, Job.Next next) {
         runs.remove(run);
         run.reportTo(batcher, clock.getAsLong());
+        limit.release(run);
         gate.ended(run.job.task, run.slow);
+        if (run.apart) {
+            threads.addApart(-1);
+        }
         if (run.slow) {
             threads.addSlow(-1);
         } else {
@@ -332,6 +356,12 @@ public final class Scheduler {
             laneFree.thenRun(() -> locked(() -> lanes.finish(run.job)));
         } else if (next.finish() != null) {
             lanes.finish(run.job);
+        } else if (run.deferredUntil != null) {
+            run.job.deferredUntil = run.deferredUntil;
+            run.job.source.load.incrementAndGet();
+            run.job.source.deferred.incrementAndGet();
+            lanes.delay(run.job, clock.getAsLong() + MAX_DEFERRAL_NANOS);
+            watch.signal();
         } else {
             lanes.delay(run.job, clock.getAsLong() + next.retryNanos());
             watch.signal();
@@ -357,9 +387,13 @@ public final class Scheduler {
                     changed |= watchdog.inspect(run, now);
                 }
                 boolean complete = threads.fill(this::serve, this::unexpected);
+                boolean deferring = sources.stream().anyMatch(Source::hasDeferredJobs);
+                if (deferring) {
+                    lanes.advance(Job::isDeferralOver);
+                }
                 long wait = lanes.advance(now);
                 if (!changed) {
-                    supervisorIsIdle = runs.isEmpty() && complete;
+                    supervisorIsIdle = runs.isEmpty() && complete && !deferring;
                     watch.awaitNanos(supervisorIsIdle ? wait : Math.min(wait, TICK_NANOS));
                 }
             } catch (InterruptedException e) {
@@ -377,10 +411,28 @@ public final class Scheduler {
 
     /** Gives a run's place to a spare thread. */
     void replace(Run run) {
+        markSlow(run);
+        gate.becameSlow(run.job.task);
+    }
+
+    /** Gives a run's place to a thread of its consumer's own, which leaves the spare threads to the other consumers. */
+    void moveApart(Run run) {
+        boolean wasSlow = run.slow;
+        if (!wasSlow) {
+            markSlow(run);
+        }
+        run.apart = true;
+        threads.addApart(1);
+        gate.movedApart(run.job.task, wasSlow);
+        capacityGrew = true;
+        watch.signal();
+    }
+
+    private void markSlow(Run run) {
         run.slow = true;
         threads.addSlow(1);
         unload(run);
-        gate.becameSlow(run.job.task);
+        limit.count(run, runs);
     }
 
     /** Hands the job of a call that hangs to another thread. */
@@ -428,7 +480,7 @@ public final class Scheduler {
 
     /** Lets running calls finish until a {@link System#nanoTime()}, and then interrupts them. */
     public void join(long deadline) {
-        awaitThreads(deadline);
+        CallThreads.join(read(threads::all), deadline);
         locked(() -> runs.forEach(run -> run.interrupt("the application is stopping", clock.getAsLong())));
     }
 
@@ -437,19 +489,8 @@ public final class Scheduler {
      * A thread that returns later only ends.
      */
     public void close(long deadline) {
-        awaitThreads(deadline);
+        CallThreads.join(read(threads::all), deadline);
         closed = true;
-    }
-
-    private void awaitThreads(long deadline) {
-        List<Thread> remaining = read(threads::all);
-        try {
-            for (Thread thread : remaining) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private <T> T read(Supplier<T> query) {

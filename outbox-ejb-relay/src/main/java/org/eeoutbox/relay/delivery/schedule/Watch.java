@@ -9,9 +9,12 @@ public interface Watch {
     /** Grants every call, and has no timeout. */
     Watch NONE = new Watch() {
         @Override
-        public Admission begin(Call call) {
+        public Admission begin(Call call, CallTerms terms) {
             return Admission.GRANTED;
         }
+
+        @Override
+        public void defer(BooleanSupplier until) {}
 
         @Override
         public boolean end() {
@@ -27,11 +30,20 @@ public interface Watch {
         /** The same call has timed out on another thread, and has not returned. */
         STILL_RUNNING,
         /** The same call is still running in a batch that was aborted, but has not timed out. */
-        STILL_IN_BATCH
+        STILL_IN_BATCH,
+        /** The consumer has as many slow calls as its threads or the pool allow. */
+        NO_ROOM
     }
 
     /** If the call is granted, {@link #end} must follow. */
-    Admission begin(Call call);
+    Admission begin(Call call, CallTerms terms);
+
+    /**
+     * If the job has to run again after this run, it first waits until the condition holds, or a call that had no room has some.
+     * Meanwhile it takes no thread, but counts against its source's capacity, so that no further jobs pile up. The condition runs
+     * under the scheduler's lock.
+     */
+    void defer(BooleanSupplier until);
 
     /** Returns false if the job was taken from this thread during the call. The job must then change nothing more. */
     boolean end();
@@ -41,8 +53,13 @@ public interface Watch {
         Watch watch = this;
         return new Watch() {
             @Override
-            public Admission begin(Call call) {
-                return condition.getAsBoolean() ? watch.begin(call) : Admission.WITHDRAWN;
+            public Admission begin(Call call, CallTerms terms) {
+                return condition.getAsBoolean() ? watch.begin(call, terms) : Admission.WITHDRAWN;
+            }
+
+            @Override
+            public void defer(BooleanSupplier until) {
+                watch.defer(until);
             }
 
             @Override

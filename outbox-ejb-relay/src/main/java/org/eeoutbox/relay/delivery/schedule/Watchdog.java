@@ -10,7 +10,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 
 /**
- * Watches how long the runs of one scheduler take. It gives a slow call's place to a spare thread, interrupts a call after its
+ * Watches how long the runs of one scheduler take. It gives a slow call's place to another thread, interrupts a call after its
  * timeout, and takes the job from a call that ignores the interrupt. Guarded by the scheduler's lock.
  *
  * <p>It needs none of the scheduler's threads, since all of them may be blocked by the run that it has to end.
@@ -65,6 +65,9 @@ final class Watchdog {
             run.cancelled = true;
             run.interrupt(now);
         }
+        if (run.mustMoveApart(now)) {
+            scheduler.moveApart(run);
+        }
         boolean stuck = run.ignoresInterrupt(now);
         if (stuck && run.group != null) {
             scheduler.abort(run, run.group);
@@ -82,10 +85,19 @@ final class Watchdog {
         }
         scheduler.replace(run);
         if (threads.areAllSlow()) {
-            ConsumerLog.NO_THREADS.limited(
-                    limiter, "", null, settings.channel(), threads.slow(), settings.key("timeout"));
+            int all = threads.mostCalls(/* expectedSlow= */ true);
+            ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), all, advice());
         }
         return true;
+    }
+
+    /** What ends a hanging call, given the timeout that is set. */
+    private String advice() {
+        return settings.timeout()
+                .map(limit -> "'" + settings.timeoutKey() + "' interrupts a call after " + LogText.of(limit)
+                        + ", but a blocking read ignores that, so give the consumers' clients timeouts of their own")
+                .orElseGet(() ->
+                        "Set '" + settings.key("timeout") + "', and give the consumers' clients timeouts of their own");
     }
 
     private void logSlow(SlowCall call, Run run) {
@@ -99,6 +111,8 @@ final class Watchdog {
                         settings.nameOf(run.call().orElseThrow().event()),
                         call.channel(),
                         run.location(),
-                        settings.key("timeout")));
+                        settings.timeout()
+                                .map(limit -> "It is interrupted after " + LogText.of(limit))
+                                .orElseGet(() -> "If it hangs, set '" + settings.key("timeout") + "'")));
     }
 }

@@ -30,6 +30,7 @@ import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.AfterEach;
@@ -225,11 +226,11 @@ class SubscriberFailuresTest {
             if (runs.incrementAndGet() == 1) {
                 return TestDeliveries.failure(new IOException());
             }
-            watch.begin(TestCalls.of("7"));
+            watch.begin(TestCalls.of("7"), CallTerms.ORDINARY);
             watch.end();
             partition.revoke();
             steps.add("revoked");
-            if (watch.begin(TestCalls.of("7")) == Watch.Admission.WITHDRAWN) {
+            if (watch.begin(TestCalls.of("7"), CallTerms.ORDINARY) == Watch.Admission.WITHDRAWN) {
                 return Verdict.ABANDONED;
             }
             steps.add("second call");

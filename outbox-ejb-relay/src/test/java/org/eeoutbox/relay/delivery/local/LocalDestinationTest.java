@@ -36,6 +36,7 @@ import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.Verdict;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.Destination;
@@ -164,7 +165,7 @@ class LocalDestinationTest {
         AtomicBoolean begun = new AtomicBoolean();
         CompletableFuture<Void> release = new CompletableFuture<>();
         LocalDestination destination = destination(watch -> {
-            watch.begin(call);
+            watch.begin(call, CallTerms.ORDINARY);
             begun.set(true);
             release.join();
             return Verdict.DONE;

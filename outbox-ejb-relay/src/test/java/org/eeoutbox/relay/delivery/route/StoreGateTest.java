@@ -19,6 +19,7 @@ import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +46,8 @@ class StoreGateTest {
     private final StoreGate gate = new StoreGate(settings, clock::get, tenant -> false);
     private final Scheduler scheduler = new Scheduler(
             settings,
-            new CallThreads(1, 2, Thread::new),
+            new CallThreads(1, 2, 0, Thread::new),
+            new PoolReserve(wanted -> wanted, System::nanoTime),
             clock::get,
             Batcher.NONE,
             new TenantGate(gate, settings, 1, clock::get));

@@ -26,7 +26,7 @@ class RunTest {
         assertThat(run.exceeds(limit, 11 * SECOND - 1)).isFalse();
         assertThat(run.exceeds(limit, 11 * SECOND)).isTrue();
 
-        run.begin(TestCalls.of("1"), 11 * SECOND);
+        run.begin(TestCalls.of("1"), CallTerms.ORDINARY, 11 * SECOND);
         assertThat(run.exceeds(limit, 12 * SECOND - 1)).isFalse();
 
         run.end(12 * SECOND);
@@ -40,7 +40,7 @@ class RunTest {
             assertThat(Thread.interrupted()).isFalse();
 
             Call call = TestCalls.of(id);
-            run.begin(call, 10 * SECOND);
+            run.begin(call, CallTerms.ORDINARY, 10 * SECOND);
             run.interrupt("it hangs", 10 * SECOND);
             assertThat(Thread.interrupted()).isTrue();
             assertThat(call.outcome().failure().orElseThrow()).hasMessageEndingWith("was interrupted: it hangs.");
@@ -53,7 +53,7 @@ class RunTest {
 
     @Test
     void aCallHasASecondToReactToItsInterrupt() {
-        run.begin(TestCalls.of("1"), 10 * SECOND);
+        run.begin(TestCalls.of("1"), CallTerms.ORDINARY, 10 * SECOND);
         assertThat(run.ignoresInterrupt(20 * SECOND)).isFalse();
 
         run.interrupt("it hangs", 20 * SECOND);
@@ -66,7 +66,7 @@ class RunTest {
 
     @Test
     void aCallThatHasReturnedIgnoresNothing() {
-        run.begin(TestCalls.of("1"), 10 * SECOND);
+        run.begin(TestCalls.of("1"), CallTerms.ORDINARY, 10 * SECOND);
         run.interrupt("it hangs", 10 * SECOND);
         run.end(10 * SECOND);
 
@@ -76,7 +76,7 @@ class RunTest {
     @Test
     void onlyTheSameMethodWithTheSameEventIsStuck() {
         Call call = TestCalls.of("shop.Billing.on", "1", new byte[] {1});
-        run.begin(call, 10 * SECOND);
+        run.begin(call, CallTerms.ORDINARY, 10 * SECOND);
         assertThat(run.isStuckIn(call)).isFalse();
 
         run.abandoned = true;
@@ -97,7 +97,7 @@ class RunTest {
     @Test
     void theLocationNamesTheInnermostFrameAndTheConsumers() {
         String method = RunTest.class.getName() + ".theLocationNamesTheInnermostFrameAndTheConsumers";
-        run.begin(TestCalls.of(method, "1", new byte[0]), 10 * SECOND);
+        run.begin(TestCalls.of(method, "1", new byte[0]), CallTerms.ORDINARY, 10 * SECOND);
 
         assertThat(run.location()).containsSubsequence("Thread.getStackTrace", ", called from ", method + "(");
     }

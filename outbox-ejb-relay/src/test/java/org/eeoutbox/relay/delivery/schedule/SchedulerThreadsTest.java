@@ -54,7 +54,7 @@ class SchedulerThreadsTest {
 
         @Override
         public Job.Next run(Watch watch) {
-            if (watch.begin(call) != Watch.Admission.GRANTED) {
+            if (watch.begin(call, CallTerms.ORDINARY) != Watch.Admission.GRANTED) {
                 return Job.Next.finish(() -> {});
             }
             steps.add("begin " + id);
@@ -242,7 +242,7 @@ class SchedulerThreadsTest {
         start(1, 0);
         Semaphore release = new Semaphore(0);
         Job job = source.submit("lane", watch -> {
-            watch.begin(TestCalls.of("1"));
+            watch.begin(TestCalls.of("1"), CallTerms.ORDINARY);
             watch.end();
             steps.add("between calls");
             release.acquireUninterruptibly();

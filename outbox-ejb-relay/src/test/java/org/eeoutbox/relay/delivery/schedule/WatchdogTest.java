@@ -58,7 +58,7 @@ class WatchdogTest {
 
         @Override
         public Job.Next run(Watch watch) {
-            Watch.Admission admission = timedOut ? null : watch.begin(call);
+            Watch.Admission admission = timedOut ? null : watch.begin(call, CallTerms.ORDINARY);
             if (admission == Watch.Admission.WITHDRAWN) {
                 return Job.Next.finish(() -> {});
             } else if (admission == Watch.Admission.STILL_RUNNING) {

@@ -1,12 +1,15 @@
 package org.eeoutbox.jpa.wiring.stores;
 
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.spi.Tenants;
 
 /** Finds the tenant and the store of the calling thread. Thread-safe. */
@@ -59,6 +62,18 @@ public final class CurrentStore {
         } catch (RuntimeException e) {
             throw new OutboxConfigurationException(
                     action.get() + ", but the tenant or its store could not be determined. See the cause.", e);
+        }
+    }
+
+    /** Runs an action while it holds a connection of the default store. May block. */
+    public void holdDefaultConnection(Runnable action) {
+        try {
+            SqlRunner.withConnection(stores.defaultStore().schema().dataSource(), connection -> {
+                action.run();
+                return true;
+            });
+        } catch (SQLException e) {
+            throw new OutboxStoreException("The pool has supplied no connection.", e);
         }
     }
 

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.inbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.enterprise.inject.Produces;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -19,6 +20,7 @@ public class WithoutInbox {
                     case "read" -> IncomingMessage.of(arguments[0]).envelope(loader);
                     case "unwrap" -> arguments[0];
                     case "isDatabaseAvailable" -> true;
+                    case "holdConnection" -> InvocationHandler.invokeDefault(self, method, arguments);
                     case "fromJson" ->
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);

@@ -178,9 +178,13 @@ final class Nodes implements AutoCloseable {
         }
 
         void stop() {
+            stop(Duration.ZERO);
+        }
+
+        void stop(Duration grace) {
             running.remove(this);
             listed.forEach(this::forget);
-            node.stop(Duration.ZERO);
+            node.stop(grace);
         }
     }
 

@@ -1,0 +1,168 @@
+package org.eeoutbox.tests.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.tests.delivery.Nodes.eventually;
+import static org.eeoutbox.tests.delivery.SickConsumers.CALLS;
+import static org.eeoutbox.tests.delivery.SickConsumers.aggregates;
+import static org.eeoutbox.tests.delivery.SickConsumers.billed;
+import static org.eeoutbox.tests.delivery.SickConsumers.events;
+import static org.eeoutbox.tests.delivery.SickConsumers.log;
+
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Test;
+
+/** With the circuit breaker, an outage of billing's service needs no operator. A retry is due only when the test makes it so. */
+@OutboxTest(
+        beans = SickConsumers.class,
+        config = {
+            SickConsumers.CHANNELS,
+            "outbox.attempts.max=2",
+            "outbox.attempts.min-delay=1h",
+            "outbox.consumer.on-failure=park",
+            "outbox.consumer.slow-after=1d",
+            "outbox.consumer.circuit-breaker=true"
+        })
+class ConsumerOutageTest extends SickConsumerCase {
+
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
+
+    /** The events whose call was told that it is the last. */
+    private final List<String> last = new CopyOnWriteArrayList<>();
+
+    private void goDown() {
+        SickConsumers.service = (event, metadata) -> {
+            if (metadata.isLastAttempt()) {
+                last.add(event);
+            }
+            throw new ConnectException("Connection refused");
+        };
+    }
+
+    private static List<String> waiting(String columns, String condition) {
+        return Effects.strings("SELECT " + columns + " FROM outbox_waiting WHERE " + condition);
+    }
+
+    @Test
+    void anOutageThatOutlastsAllAttemptsQuarantinesNothingAndDrainsInOrder() {
+        goDown();
+        List<String> all = aggregates("a", 12);
+        nodes.start();
+        fire("orders", all, 1);
+        fire("orders", all, 2);
+        awaitShipped(events(all, 2));
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+
+        // Each aggregate is called more often than its attempts allow.
+        passTimeUntil(
+                PROBE_INTERVAL,
+                () -> events(all, 1).stream()
+                        .allMatch(event -> CALLS.stream().filter(event::equals).count() > 3));
+
+        assertThat(outbox.quarantined()).isEmpty();
+        assertThat(last).isEmpty();
+        assertThat(CALLS).allMatch(event -> event.endsWith("-1"));
+        eventually()
+                .until(() -> !waiting("error", "error_kind = 'circuit-open'").isEmpty());
+        recover();
+        passTimeUntil(PROBE_INTERVAL, () -> !billed().isEmpty());
+        assertDrained(all, 2);
+        assertThat(log("OUTBOX-376")).hasSize(1);
+    }
+
+    @Test
+    void onlyProbesAreCalledAndAStopDoesNotWaitForThem() {
+        goDown();
+        Nodes.Node node = nodes.start();
+        fire("orders", aggregates("a", 6), 1);
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+        long start = System.nanoTime();
+        List<String> later = aggregates("b", 60);
+
+        fire("orders", later, 1);
+
+        awaitShipped(events(later, 1));
+        eventually().until(() -> !waiting("error", "error LIKE 'It is next%'").isEmpty());
+        long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+        assertThat(CALLS.stream().filter(event -> event.startsWith("b")).count())
+                .isLessThanOrEqualTo(2 + seconds / 2);
+        assertThat(waiting("id", "aggregateid LIKE 'b%' AND attempts > 0")).isEmpty();
+        node.stop(Duration.ofMinutes(5));
+        assertThat(outbox.pending()).hasSize(66);
+    }
+
+    @Test
+    void aFewPoisonEventsEndInQuarantineAndPermanentFailuresAndWaitsDoNotCount() {
+        SickConsumers.service = (event, metadata) -> {
+            if (event.startsWith("permanent")) {
+                throw new PermanentFailureException("The address is invalid.");
+            }
+            if (event.startsWith("waits")) {
+                throw new RetryAfterException("Too many requests", Duration.ofHours(1));
+            }
+            if (metadata.isLastAttempt()) {
+                last.add(event);
+            }
+            throw new IllegalStateException("No tax rate");
+        };
+        nodes.start();
+        List<String> poison = aggregates("poison", 5);
+        fire("orders", aggregates("permanent", 6), 1);
+        fire("orders", aggregates("waits", 6), 1);
+        fire("orders", poison, 1);
+
+        passTimeUntil(Duration.ZERO, () -> outbox.quarantined().size() == 11);
+
+        assertThat(last).containsExactlyInAnyOrderElementsOf(events(poison, 1));
+        assertThat(log("OUTBOX-375")).isEmpty();
+    }
+
+    @Test
+    void aCallThatWasToldItIsTheLastQuarantinesAlthoughTheBreakerOpensMeanwhile() {
+        SickConsumers.service = (event, metadata) -> {
+            if (metadata.isLastAttempt()) {
+                last.add(event);
+                answer.acquire();
+            }
+            throw new ConnectException("Connection refused");
+        };
+        nodes.start();
+        fire("orders", List.of("early"), 1);
+        passTimeUntil(Duration.ZERO, answer::hasQueuedThreads);
+        List<String> others = aggregates("a", 8);
+        fire("orders", others, 1);
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+
+        answer.release();
+
+        eventually().until(() -> outbox.quarantined().size() == 1);
+        assertThat(last).containsExactly("early1");
+        recover();
+        passTimeUntil(PROBE_INTERVAL, () -> billed().size() == others.size());
+        assertThat(outbox.quarantined()).hasSize(1);
+    }
+
+    @Test
+    void poisonEventsDoNotKeepItOpenAndAreQuarantinedAfterTheOutage() {
+        goDown();
+        List<String> poison = aggregates("poison", 5);
+        nodes.start();
+        fire("orders", Stream.concat(poison.stream(), Stream.of("well")).toList(), 1);
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+        SickConsumers.service = (event, metadata) -> {
+            if (event.startsWith("poison")) {
+                throw new IllegalStateException("No tax rate");
+            }
+        };
+
+        passTimeUntil(PROBE_INTERVAL, () -> outbox.quarantined().size() == poison.size());
+
+        assertThat(billed()).containsExactly("well1");
+    }
+}

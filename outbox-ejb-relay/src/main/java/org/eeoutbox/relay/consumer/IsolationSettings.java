@@ -1,0 +1,40 @@
+package org.eeoutbox.relay.consumer;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
+
+/**
+ * The optional ways to keep one consumer's trouble to itself. Both need {@code on-failure=park}.
+ *
+ * @param parkSlowerThan a call that takes longer diverts the consumer, also if it succeeds
+ */
+public record IsolationSettings(Optional<Duration> parkSlowerThan, boolean circuitBreaker) {
+
+    public static final IsolationSettings NONE = new IsolationSettings(Optional.empty(), false);
+
+    /** These settings, overridden by the keys of all channels, of one channel or of one consumer. */
+    IsolationSettings with(ConfigReader config, String scope) {
+        SettingValue limit = config.get(Setting.CONSUMER_PARK_SLOWER_THAN, scope);
+        SettingValue breaker = config.get(Setting.CONSUMER_CIRCUIT_BREAKER, scope);
+        Optional<Duration> slowerThan = parkSlowerThan;
+        if (limit.isSet()) {
+            slowerThan = limit.is("off") ? Optional.empty() : Optional.of(limit.duration());
+        }
+        return new IsolationSettings(slowerThan, breaker.isSet() ? breaker.flag() : circuitBreaker);
+    }
+
+    /** For a channel that does not park. The general keys apply only to those that do, so they are not checked. */
+    static void requireOff(ConfigReader config, String scope, ConsumerSettings channel) {
+        IsolationSettings own = NONE.with(config, scope);
+        if (!own.equals(NONE)) {
+            Setting set = own.circuitBreaker() ? Setting.CONSUMER_CIRCUIT_BREAKER : Setting.CONSUMER_PARK_SLOWER_THAN;
+            throw new OutboxConfigurationException("'" + set.key(scope) + "' needs parking, which the channel '"
+                    + channel.channel() + "' does not have. Set '" + channel.key("on-failure")
+                    + "' to 'park', or remove the key.");
+        }
+    }
+}

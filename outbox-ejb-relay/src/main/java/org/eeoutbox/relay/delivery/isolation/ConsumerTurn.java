@@ -1,0 +1,192 @@
+package org.eeoutbox.relay.delivery.isolation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.delivery.route.Aggregates;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.schedule.CallTerms;
+import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One consumer's turn at one event. It asks the {@link ConsumerIsolation} whether the call takes place, and tells it the outcome.
+ * Confined to the delivering thread, apart from its {@link CallTerms}.
+ */
+public final class ConsumerTurn implements CallTerms {
+
+    /** What the consumer is to be called with. */
+    public enum Subject {
+        EVENT,
+        /** An event that must not be parked without a call, or cannot be. */
+        UNDIVERTABLE_EVENT,
+        /** A parked copy that has not been tried. */
+        NEW_COPY,
+        RETRIED_COPY
+    }
+
+    /** A suspect's call that takes longer leaves the channel's threads. Quicker ones are not worth a thread of their own. */
+    private static final long QUICK_NANOS = Duration.ofMillis(100).toNanos();
+
+    private final ConsumerIsolation isolation;
+    private final String consumer;
+    private final Route route;
+    private final Subject subject;
+    private final boolean suspect;
+    private boolean called;
+    private long nanos;
+
+    /** Guarded by the scheduler's lock. */
+    private boolean hangs;
+
+    public ConsumerTurn(ConsumerIsolation isolation, String consumer, Route route, Subject subject) {
+        this.isolation = isolation;
+        this.consumer = consumer;
+        this.route = route;
+        this.subject = subject;
+        this.suspect = isolation.isSuspect() && (isCopy() || isolation.parksEvents(tenant()));
+    }
+
+    private boolean isCopy() {
+        return subject == Subject.NEW_COPY || isRetry();
+    }
+
+    private boolean isRetry() {
+        return subject == Subject.RETRIED_COPY;
+    }
+
+    /** Whether a failure of a call that begins now would use no attempt. */
+    public boolean isFree() {
+        return isolation.isOpen(tenant());
+    }
+
+    /**
+     * Why the consumer is not called; null if it is.
+     *
+     * @param withdrawn ends a wait in memory
+     */
+    public @Nullable Verdict refusal(Watch watch, BooleanSupplier withdrawn) {
+        if (!isCopy()) {
+            boolean diverted =
+                    subject == Subject.EVENT && isolation.parksEvents(tenant()) && !isolation.isDirectProbe(tenant());
+            return diverted ? Verdict.NotCalled.DIVERTED : null;
+        }
+        OutageBreaker.Answer answer = isolation.offerCopy(tenant(), aggregate());
+        if (answer == null || answer == OutageBreaker.Answer.PROBE) {
+            return null;
+        }
+        // A new copy waits in memory, which makes it the next probe and keeps the relay from reading the backlog
+        // behind it. That backlog may belong to other tenants, though.
+        if (answer == OutageBreaker.Answer.NOT_DUE && !isRetry() && tenant() == null) {
+            watch.defer(() -> isolation.mayProbe(null) || withdrawn.getAsBoolean());
+            return Verdict.NotCalled.DEFERRED;
+        }
+        return new Failure(Kind.CIRCUIT_OPEN, consumer, new CircuitOpenException(), isolation.postponement(tenant()));
+    }
+
+    /** What follows if the scheduler has no room for the call. */
+    public Verdict withoutRoom(Watch watch, BooleanSupplier withdrawn) {
+        BooleanSupplier parks = () -> subject == Subject.EVENT && isolation.isSuspect();
+        if (parks.getAsBoolean()) {
+            return Verdict.NotCalled.DIVERTED;
+        }
+        String tenant = tenant();
+        if (tenant == null) {
+            watch.defer(() -> parks.getAsBoolean() || withdrawn.getAsBoolean());
+            return Verdict.NotCalled.DEFERRED;
+        }
+        // In memory it would be in the way of the other tenants' events.
+        Instant now = Instant.now();
+        TenantException reason = TenantException.unavailable(
+                "The tenant " + TenantException.quote(tenant) + " gets no further call until slow calls return.",
+                null,
+                Duration.between(route.event().metadata().time().orElse(now), now));
+        return new Failure(
+                Kind.TENANT_UNAVAILABLE, consumer, reason, reason.retryAfter().orElseThrow());
+    }
+
+    /** The clock by which calls are timed. */
+    public long now() {
+        return isolation.now();
+    }
+
+    /** One of the consumer's methods has been called, and has taken so long. */
+    public void called(long callNanos) {
+        called = true;
+        nanos += callNanos;
+    }
+
+    public boolean hasCalled() {
+        return called;
+    }
+
+    /** All calls of the turn have succeeded. */
+    public void succeeded() {
+        isolation.succeeded(tenant(), nanos);
+    }
+
+    /** Notes a failure whose cause is not known, as in a batch. */
+    public void failed() {
+        isolation.failed(tenant(), isRetry(), nanos);
+    }
+
+    /** Notes a failure, and returns its verdict, or one that uses no attempt. */
+    public Verdict failed(Verdict verdict, Entry entry) {
+        Failure failure = Verdict.failureOf(verdict).orElseThrow();
+        if (failure.kind() == Kind.FAILED || failure.kind() == Kind.PERMANENT || failure.kind() == Kind.WAIT) {
+            failed();
+        }
+        if (failure.kind() != Kind.FAILED
+                || !entry.isExcused(isolation.countFailure(tenant(), aggregate(), isRetry()))) {
+            return verdict;
+        }
+        return new Failure(Kind.CIRCUIT_OPEN, failure.where(), failure.cause(), isolation.postponement(tenant()));
+    }
+
+    /** An event without an aggregate is one by itself, and another producer's may even lack an id. */
+    private Object aggregate() {
+        return Aggregates.of(route.event().metadata())
+                .map(Object.class::cast)
+                .orElseGet(() -> List.of(
+                        Call.idOf(route.event()),
+                        route.event().payload() instanceof byte[] bytes ? Arrays.hashCode(bytes) : 0));
+    }
+
+    @Override
+    public @Nullable String tenant() {
+        return route.owned().tenant();
+    }
+
+    @Override
+    public boolean usesDefaultPool() {
+        return route.store().name().equals(Tenants.DEFAULT_STORE);
+    }
+
+    @Override
+    public boolean isSuspect() {
+        return suspect;
+    }
+
+    @Override
+    public boolean followsSlowFailure() {
+        return isolation.hasFailedSlowly(tenant());
+    }
+
+    @Override
+    public boolean runsApart(long elapsedNanos) {
+        if (!hangs && isolation.isOverdue(tenant(), elapsedNanos)) {
+            hangs = true;
+            isolation.hangs(tenant(), isRetry(), elapsedNanos);
+        }
+        return hangs || (suspect && elapsedNanos >= QUICK_NANOS) || isolation.awaitsSuccess(tenant());
+    }
+}
