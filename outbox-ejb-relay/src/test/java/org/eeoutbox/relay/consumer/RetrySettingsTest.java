@@ -13,6 +13,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -73,6 +74,36 @@ class RetrySettingsTest {
         return policy.ruleFor(failure)
                 .map(rule -> rule.retryAfter().map(Duration::toString).orElse("permanent"))
                 .orElse("attempt");
+    }
+
+    @Test
+    void theKeysOfIsolationFallBackTooAndCanBeTurnedOffForOneConsumer() {
+        Map<String, String> settings = Map.of(
+                "outbox.consumer.on-failure",
+                "park",
+                "outbox.consumer.circuit-breaker",
+                "true",
+                ORDERS + ".park-slower-than",
+                "500ms",
+                ORDERS + "@Mailer.circuit-breaker",
+                "false",
+                ORDERS + "@Mailer.park-slower-than",
+                "off");
+        ConsumerPlan plan = plan(settings);
+
+        assertThat(plan.retries().of("billing").isolation())
+                .isEqualTo(new IsolationSettings(Optional.of(Duration.ofMillis(500)), true));
+        assertThat(plan.retries().of("Mailer").isolation()).isEqualTo(IsolationSettings.NONE);
+        assertThat(KnownKeys.strangers(config(settings))).isEmpty();
+        assertThat(unread(settings)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({".circuit-breaker, true", "@billing.circuit-breaker, true", "@Mailer.park-slower-than, 1s"})
+    void aChannelsOwnKeyOfIsolationNeedsParking(String key, String value) {
+        assertThatThrownBy(() -> plan(Map.of(ORDERS + key, value)))
+                .hasMessageContainingAll(
+                        "'" + ORDERS + key + "' needs parking", "Set 'outbox.consumer.orders.on-failure' to 'park'");
     }
 
     @Test

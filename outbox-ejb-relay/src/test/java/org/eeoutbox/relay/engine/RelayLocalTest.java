@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eeoutbox.OutboxEvent;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,11 @@ import org.junit.jupiter.api.Test;
 class RelayLocalTest extends RelayFixture {
 
     private final Broker consumers = new Broker();
+
+    /** How often a claim has checked whether to go on waiting, which it does ten times a second. */
+    private final AtomicInteger rounds = new AtomicInteger();
+
+    private volatile boolean backedUp;
 
     /** Has one thread. */
     private final BrokerDestination local = new BrokerDestination() {
@@ -22,6 +28,12 @@ class RelayLocalTest extends RelayFixture {
         @Override
         public boolean tracksSends() {
             return true;
+        }
+
+        @Override
+        public boolean isBackedUp() {
+            rounds.incrementAndGet();
+            return backedUp;
         }
 
         @Override
@@ -48,6 +60,20 @@ class RelayLocalTest extends RelayFixture {
         assertThat(consumers.arrived())
                 .extracting(event -> event.message().aggregateId())
                 .containsExactly("a", "b", "a", "c", "b");
+    }
+
+    @Test
+    void aClaimDoesNotWaitASecondForAConsumerThatIsBackedUp() {
+        backedUp = true;
+        store.append(SHARD, "a");
+        Relay relay = started(local, CONFIG);
+
+        relay.heartbeat();
+
+        eventually().until(() -> consumers.open() == 1 && store.openClaims() == 0);
+        assertThat(rounds).hasValueBetween(1, 4);
+        consumers.confirmAll();
+        drained(List.of(relay));
     }
 
     @Test

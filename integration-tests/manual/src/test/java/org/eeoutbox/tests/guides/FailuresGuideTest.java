@@ -15,11 +15,15 @@ class FailuresGuideTest {
     static final Guide AFTER_RETRIES = new Guide("failures.md", "## Pause a consumer", "")
             .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
 
-    /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
     private static Project shop() throws IOException {
+        return shop(PAGE.properties("on-failure"));
+    }
+
+    /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
+    static Project shop(String properties) throws IOException {
         return new Project()
                 .without("Orders")
-                .properties(PAGE.properties("on-failure"))
+                .properties(properties)
                 .properties(Tutorial.SHORT_DELAYS)
                 .java("""
                         @Outboxed(aggregate = "order", type = "item.ordered", channel = "orders")
@@ -63,7 +67,7 @@ class FailuresGuideTest {
                         """);
     }
 
-    private static String itemsOf(String consumer) {
+    static String itemsOf(String consumer) {
         return "SELECT item FROM effect WHERE consumer = '" + consumer + "' ORDER BY id";
     }
 
@@ -134,6 +138,7 @@ class FailuresGuideTest {
             shop.assertPrinted(AFTER_RETRIES
                     .block("text", "OUTBOX-332")
                     .replace("for 5 s", "for …")
+                    .replace("after 1 min", "after 1 s")
                     .replaceFirst("at java.*\\)\\.", "at …."));
             shop.assertPrinted(
                     AFTER_RETRIES.block("text", "CallTimeoutException").replace("(6 s)", "(1 s)"));

@@ -128,7 +128,9 @@ final class EventDelivery extends Delivery {
 
     private Action call(Recipient consumer, Entry entry, Route route, Subject subject, Watch watch) {
         Action action = consumer.call(entry, route, subject, Optional.empty(), watch);
-        consumer.logRecovery(entry, route.event(), row());
+        if (action.is(Action.Type.ACK)) {
+            consumer.logRecovery(entry, route.event(), row());
+        }
         Hold hold = consumer.hold();
         if (hold == null || !action.is(Action.Type.PARK)) {
             return action;

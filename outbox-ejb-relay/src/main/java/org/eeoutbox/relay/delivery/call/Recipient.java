@@ -42,6 +42,7 @@ public final class Recipient {
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
     private final Recoveries recoveries;
+    private final LateFailures lateFailures = new LateFailures();
     private volatile boolean paused;
 
     /** The observers are a live list, and what they throw is dropped. */
@@ -93,7 +94,7 @@ public final class Recipient {
     }
 
     public ConsumerTurn turn(Route route, Subject subject) {
-        return new ConsumerTurn(isolation, name(), route, subject);
+        return new ConsumerTurn(isolation, consumer, route, subject);
     }
 
     /**
@@ -115,7 +116,7 @@ public final class Recipient {
         }
         Action action;
         do {
-            action = entry.after(takeTurn(entry, route, turn(route, subject), request, watch));
+            action = entry.after(takeTurn(entry, route, subject, request, watch));
         } while (action.is(Action.Type.REPEAT));
         return action;
     }
@@ -126,7 +127,8 @@ public final class Recipient {
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
-    private Verdict takeTurn(Entry entry, Route route, ConsumerTurn turn, Optional<UUID> request, Watch watch) {
+    private Verdict takeTurn(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
+        ConsumerTurn turn = turn(route, subject);
         Attempt attempt = entry.next(request, turn.isFree());
         TypedConsumer.Selection selection;
         try {
@@ -139,6 +141,12 @@ public final class Recipient {
         }
         if (selection.calls().isEmpty()) {
             return Verdict.DONE;
+        }
+        Optional<Failure> late = subject == Subject.NEW_COPY && request.isEmpty()
+                ? lateFailures.take(selection.event())
+                : Optional.empty();
+        if (late.isPresent()) {
+            return late.get();
         }
         Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(watch, this::isWithdrawn);
         Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch) : refusal;
@@ -165,14 +173,16 @@ public final class Recipient {
         Failure first = null;
         for (Call call : calls) {
             Watch.Admission admission = watch.begin(call, turn);
-            if (admission == Watch.Admission.WITHDRAWN) {
-                return Verdict.ABANDONED;
-            }
-            if (admission == Watch.Admission.NO_ROOM) {
-                return turn.withoutRoom(watch, this::isWithdrawn);
-            }
-            if (admission == Watch.Admission.STILL_IN_BATCH) {
-                return Verdict.NotCalled.STILL_IN_BATCH;
+            Verdict refusal =
+                    switch (admission) {
+                        case WITHDRAWN -> Verdict.ABANDONED;
+                        case NO_ROOM -> turn.withoutRoom(watch, this::isWithdrawn);
+                        case STILL_IN_BATCH -> Verdict.NotCalled.STILL_CALLED;
+                        case STILL_BEHIND -> turn.behindOwnCall();
+                        case GRANTED, STILL_RUNNING -> null;
+                    };
+            if (refusal != null) {
+                return refusal;
             }
             Optional<Throwable> thrown;
             if (admission == Watch.Admission.STILL_RUNNING) {
@@ -181,7 +191,7 @@ public final class Recipient {
                 turn.called(0);
             } else {
                 thrown = observed(call, route.scope(), turn);
-                if (!watch.end()) {
+                if (!end(call, thrown.orElse(null), turn, watch)) {
                     return Verdict.ABANDONED;
                 }
             }
@@ -195,6 +205,25 @@ public final class Recipient {
         }
         turn.succeeded();
         return Verdict.DONE;
+    }
+
+    /** Returns false if the event has gone on without this call. If it was parked meanwhile, the call's outcome still matters. */
+    private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, Watch watch) {
+        if (thrown != null && turn.isLeftBehind()) {
+            // Before the end, from which on the copy can be called.
+            lateFailures.add(call.event(), judge.classify(consumer.policy(), call.method(), thrown));
+        }
+        boolean stillOurs = watch.end();
+        if (stillOurs || !turn.isLeftBehind() || judge.isStopping()) {
+            return stillOurs;
+        }
+        if (thrown == null) {
+            turn.succeeded();
+        } else {
+            failed(call, thrown);
+            turn.failed();
+        }
+        return false;
     }
 
     /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */

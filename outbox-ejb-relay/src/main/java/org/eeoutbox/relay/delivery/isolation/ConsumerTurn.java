@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Entry;
@@ -38,17 +39,17 @@ public final class ConsumerTurn implements CallTerms {
     private static final long QUICK_NANOS = Duration.ofMillis(100).toNanos();
 
     private final ConsumerIsolation isolation;
-    private final String consumer;
+    private final TypedConsumer consumer;
     private final Route route;
     private final Subject subject;
     private final boolean suspect;
     private boolean called;
     private long nanos;
 
-    /** Guarded by the scheduler's lock. */
-    private boolean hangs;
+    /** Set under the scheduler's lock. */
+    private volatile boolean hangs;
 
-    public ConsumerTurn(ConsumerIsolation isolation, String consumer, Route route, Subject subject) {
+    public ConsumerTurn(ConsumerIsolation isolation, TypedConsumer consumer, Route route, Subject subject) {
         this.isolation = isolation;
         this.consumer = consumer;
         this.route = route;
@@ -90,7 +91,8 @@ public final class ConsumerTurn implements CallTerms {
             watch.defer(() -> isolation.mayProbe(null) || withdrawn.getAsBoolean());
             return Verdict.NotCalled.DEFERRED;
         }
-        return new Failure(Kind.CIRCUIT_OPEN, consumer, new CircuitOpenException(), isolation.postponement(tenant()));
+        return new Failure(
+                Kind.CIRCUIT_OPEN, consumer.name(), new CircuitOpenException(), isolation.postponement(tenant()));
     }
 
     /** What follows if the scheduler has no room for the call. */
@@ -111,7 +113,15 @@ public final class ConsumerTurn implements CallTerms {
                 null,
                 Duration.between(route.event().metadata().time().orElse(now), now));
         return new Failure(
-                Kind.TENANT_UNAVAILABLE, consumer, reason, reason.retryAfter().orElseThrow());
+                Kind.TENANT_UNAVAILABLE,
+                consumer.name(),
+                reason,
+                reason.retryAfter().orElseThrow());
+    }
+
+    /** What follows if the event's own earlier call was left behind, and is still running. */
+    public Verdict behindOwnCall() {
+        return subject == Subject.EVENT ? Verdict.NotCalled.DIVERTED : Verdict.NotCalled.STILL_CALLED;
     }
 
     /** The clock by which calls are timed. */
@@ -179,6 +189,15 @@ public final class ConsumerTurn implements CallTerms {
     @Override
     public boolean followsSlowFailure() {
         return isolation.hasFailedSlowly(tenant());
+    }
+
+    /**
+     * A hanging call would hold back its event's other consumers, its aggregate, and a broker's acks. So the event is parked while
+     * the call goes on. That takes the inbox, which ignores the copy if the call commits after all.
+     */
+    @Override
+    public boolean isLeftBehind() {
+        return hangs && subject == Subject.EVENT && consumer.isIdempotent();
     }
 
     @Override

@@ -34,8 +34,8 @@ public sealed interface Verdict {
         QUEUE_IS_BLOCKED,
         /** An operator has paused the consumer, or one that it has to wait for. */
         PAUSED,
-        /** The event's call from an aborted batch has not returned yet. */
-        STILL_IN_BATCH,
+        /** An earlier call with the event, in an aborted batch or before it was parked, has not returned or timed out yet. */
+        STILL_CALLED,
         /** The store of the event's tenant has only now become known, and the scheduler may be holding its events back. */
         STORE_FOUND,
         /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */

@@ -62,7 +62,7 @@ final class CallLimit {
 
     /** Calls that have timed out do not count, or nothing would ever find out that the consumer has recovered. */
     private boolean areEnough(List<Run> suspects, CallTerms terms, long now) {
-        List<Run> live = suspects.stream().filter(run -> !run.abandoned).toList();
+        List<Run> live = suspects.stream().filter(run -> !run.isGivenUp()).toList();
         long young = live.stream()
                 .filter(run -> !run.exceeds(settings.slowAfter(), now))
                 .count();

@@ -31,4 +31,9 @@ public interface CallTerms {
     default boolean runsApart(long elapsedNanos) {
         return false;
     }
+
+    /** Whether its job now goes on without it, on another thread. The call is not interrupted, and may still commit. */
+    default boolean isLeftBehind() {
+        return false;
+    }
 }

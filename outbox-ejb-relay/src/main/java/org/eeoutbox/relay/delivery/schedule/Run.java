@@ -144,6 +144,16 @@ final class Run {
         return call != null && terms.runsApart(now - startedAt) && !apart;
     }
 
+    /** Whether its job is to go on now without its current call. */
+    boolean mustLeaveCallBehind() {
+        return call != null && group == null && !abandoned && !interrupted && terms.isLeftBehind();
+    }
+
+    /** Whether its current call has timed out, and its job has gone on. */
+    boolean isGivenUp() {
+        return abandoned && interrupted;
+    }
+
     /** Whether the current call has taken so long, or else the work since the last call, which may wait for a lock or a connection. */
     boolean exceeds(Duration limit, long now) {
         return now - startedAt >= limit.toNanos();
@@ -184,7 +194,7 @@ final class Run {
         return call != null && interrupted && !abandoned && now - interruptedAt >= ABANDON_NANOS;
     }
 
-    /** Whether this is a timed-out call of the same method with the same event, which must not be overtaken. */
+    /** Whether its job has gone on without a call of the same method with the same event, which must not be overtaken. */
     boolean isStuckIn(Call other) {
         return abandoned
                 && (group != null || !job.cancelled)

@@ -31,6 +31,8 @@ public interface Watch {
         STILL_RUNNING,
         /** The same call is still running in a batch that was aborted, but has not timed out. */
         STILL_IN_BATCH,
+        /** The same call was {@linkplain CallTerms#isLeftBehind left behind}, and has neither returned nor timed out. */
+        STILL_BEHIND,
         /** The consumer has as many slow calls as its threads or the pool allow. */
         NO_ROOM
     }

@@ -40,9 +40,10 @@ final class Watchdog {
         }
         for (Run other : threads.slow() > 0 ? runs : List.<Run>of()) {
             if (other.isStuckIn(call)) {
-                return other.group != null && !hasTimedOut(other, now)
-                        ? Watch.Admission.STILL_IN_BATCH
-                        : Watch.Admission.STILL_RUNNING;
+                if (other.group != null) {
+                    return hasTimedOut(other, now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_IN_BATCH;
+                }
+                return other.isGivenUp() ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
             }
         }
         return Watch.Admission.GRANTED;
@@ -67,6 +68,9 @@ final class Watchdog {
         }
         if (run.mustMoveApart(now)) {
             scheduler.moveApart(run);
+        }
+        if (run.mustLeaveCallBehind()) {
+            scheduler.runElsewhere(run);
         }
         boolean stuck = run.ignoresInterrupt(now);
         if (stuck && run.group != null) {

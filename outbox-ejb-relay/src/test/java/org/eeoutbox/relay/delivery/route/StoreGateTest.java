@@ -18,6 +18,7 @@ import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
+import org.eeoutbox.relay.delivery.schedule.Gate;
 import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
@@ -167,6 +168,24 @@ class StoreGateTest {
         assertThat(begun).containsExactly("a1", "a2", "g1", "g2");
         resumed.complete(null);
         awaitWhileTimePasses("a3");
+    }
+
+    @Test
+    void callsThatRunApartDoNotCountAgainstTheirTenantButPutItsStoreInDoubt() {
+        TenantGate tenants = new TenantGate(Gate.OPEN, settings, 1, clock::get);
+        for (int call = 0; call < 6; call++) {
+            Work work = new Work("a" + call, acme, () -> {}, false);
+            boolean wasSlow = call % 2 == 0;
+            assertThat(tenants.mayStart(work, source)).isTrue();
+            if (wasSlow) {
+                tenants.becameSlow(work);
+            }
+            tenants.movedApart(work, wasSlow);
+        }
+
+        Work hanging = new Work("hanging", acme, () -> {}, false);
+        new TenantGate(gate, settings, 1, clock::get).movedApart(hanging, false);
+        assertThat(gate.mayStart(hanging, source)).isFalse();
     }
 
     @Test

@@ -32,6 +32,10 @@ class FailuresPageTest {
         assertThat(cells.get(0))
                 .isEqualTo(steps(kind, Source.LOCAL, OnFailure.PARK))
                 .isEqualTo(steps(kind, Source.BROKER, OnFailure.PARK));
+        if (kind == Kind.CIRCUIT_OPEN) {
+            assertThat(cells.subList(1, cells.size())).hasSize(4).containsOnly("needs `park`");
+            return;
+        }
         assertThat(List.of(OnFailure.RETRY, OnFailure.SKIP, OnFailure.NACK))
                 .allSatisfy(onFailure -> assertThat(cells.get(1)).isEqualTo(steps(kind, Source.LOCAL, onFailure)));
         assertThat(cells.subList(2, cells.size()))
@@ -45,6 +49,7 @@ class FailuresPageTest {
         String label =
                 switch (kind) {
                     case FAILED -> "an exception or a timeout";
+                    case CIRCUIT_OPEN -> "the same while the [circuit breaker]";
                     case PERMANENT -> "`PermanentFailureException`";
                     case WAIT -> "`RetryAfterException`";
                     case NO_TENANT -> "a [missing or unknown tenant]";

@@ -34,6 +34,7 @@ class RulesTest {
             case "OUTAGE", "PERMANENT", "FAILED", "NO_TENANT", "WAIT" -> failure(Kind.valueOf(name));
             case "UNAVAILABLE" ->
                 new Failure(Kind.TENANT_UNAVAILABLE, "billing", new IOException(), Duration.ofSeconds(7));
+            case "CIRCUIT_OPEN" -> new Failure(Kind.CIRCUIT_OPEN, "billing", new IOException(), Duration.ofSeconds(7));
             default -> NotCalled.valueOf(name);
         };
     }
@@ -57,7 +58,11 @@ class RulesTest {
             DONE             | *                 | *               | 0      | ACK            | PT0S     | 0
             ABANDONED        | *                 | *               | 0      | RELEASE        | PT0S     | 0
             STORE_FOUND      | *                 | *               | 0      | POSTPONE       | PT0S     | 0
-            STILL_IN_BATCH   | *                 | *               | 50     | POSTPONE       | PT1S     | 0
+            STILL_CALLED     | *                 | *               | 50     | POSTPONE       | PT1S     | 0
+            DEFERRED         | *                 | *               | 50     | POSTPONE       | PT0S     | 0
+            DIVERTED         | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
+            CIRCUIT_OPEN     | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
+            CIRCUIT_OPEN     | PARKED_COPY       | PARK            | 50     | WAIT           | PT7S     | 0
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 0      | POSTPONE       | PT0.004S | 0
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 7      | POSTPONE       | PT0.512S | 0
             QUEUE_DRAINS     | BROKER+LOCAL      | PARK            | 8      | PARK           | PT0S     | 0

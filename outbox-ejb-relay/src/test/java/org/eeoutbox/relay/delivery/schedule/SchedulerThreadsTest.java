@@ -190,12 +190,15 @@ class SchedulerThreadsTest {
             assertThat(log.lines("OUTBOX-332"))
                     .singleElement()
                     .asString()
-                    .contains("'billing' (shop.Billing.on) has been running for 5 s with event 1 of channel 'orders'");
+                    .contains("'billing' (shop.Billing.on) has been running for 5 s with event 1 of channel 'orders'")
+                    .endsWith("It is interrupted after 1 min.");
             assertThat(log.lines("OUTBOX-335")).isEmpty();
 
             advance(SLOW);
             until(() -> !log.lines("OUTBOX-335").isEmpty());
-            assertThat(log.lines("OUTBOX-335").get(0)).contains("all 2 of its threads");
+            assertThat(log.lines("OUTBOX-335").get(0))
+                    .contains("all 2 of its threads", "'outbox.consumer.orders.timeout' interrupts a call after 1 min")
+                    .doesNotContain("Set '");
             assertThat(source.capacity()).isZero();
 
             new Blocking("3");

@@ -12,7 +12,6 @@ import static org.eeoutbox.tests.delivery.SickConsumers.shipped;
 
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.testing.junit.OutboxTest;
@@ -47,11 +48,12 @@ class DiversionTest extends SickConsumerCase {
     private static final List<String> MANY = aggregates("a", 24);
 
     private Nodes.Node node;
+    private List<String> acked;
 
     /** Two events of each aggregate. */
     private void send(String channel, List<String> aggregates) {
         if (channel.equals("payments")) {
-            node.receive(
+            acked = node.receive(
                     channel,
                     Stream.of(1, 2)
                             .flatMap(sequence -> aggregates.stream().map(each -> Records.paid(each, sequence)))
@@ -99,20 +101,58 @@ class DiversionTest extends SickConsumerCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders", "payments"})
-    void aConsumerThatHangsDelaysOnlyTheAggregatesThatItHangsIn(String channel) {
+    void aConsumerThatHangsHoldsBackNotEvenTheEventsThatItHangsIn(String channel) {
         node = nodes.start();
         SickConsumers.service = (event, metadata) -> answer.acquireUninterruptibly();
         send(channel, MANY);
         eventually().until(() -> RUNNING.get() == (channel.equals("payments") ? 1 : 2));
-        List<String> others = new ArrayList<>(MANY);
-        others.removeIf(aggregate -> CALLS.contains(aggregate + 1));
 
         nodes.advance(Duration.ofMinutes(5));
 
-        awaitShipped(events(others, 2));
+        awaitShipped(events(MANY, 2));
+        eventually().until(() -> !channel.equals("payments") || acked.size() == 2 * MANY.size());
         recover();
         assertDrained(MANY, 2);
         assertThat(CALLS).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aCallThatEndsAfterItsEventWasParkedStillCountsAsPermanentOrAsAWait() {
+        node = nodes.start();
+        SickConsumers.service = (event, metadata) -> {
+            answer.acquire();
+            throw event.equals("invalid1")
+                    ? new PermanentFailureException("The address is invalid.")
+                    : new RetryAfterException("Too many requests", Duration.ofHours(1));
+        };
+        fire("orders", List.of("invalid", "limited"), 1);
+        eventually().until(() -> RUNNING.get() == 2);
+        nodes.advance(Duration.ofMinutes(5));
+        awaitShipped(List.of("invalid1", "limited1"));
+
+        answer.release(1_000);
+
+        eventually().until(() -> outbox.quarantined().size() == 1 && waiting("error_kind = 'retry-after'") == 1);
+        assertThat(CALLS).containsExactlyInAnyOrder("invalid1", "limited1");
+        assertThat(log("OUTBOX-362")).isEmpty();
+    }
+
+    @Test
+    void theCopyOfAnEventWhoseCallStillRunsOnAnotherNodeTakesEffectOnceAndInOrder() {
+        SickConsumers.service = (event, metadata) -> answer.acquire();
+        node = nodes.startWithoutRelay();
+        send("payments", List.of("a"));
+        eventually().until(answer::hasQueuedThreads);
+        nodes.advance(Duration.ofMinutes(5));
+        awaitShipped(List.of("a1", "a2"));
+
+        nodes.start();
+
+        eventually().until(() -> waiting("reason IN ('running', 'retry')") > 0);
+        assertThat(CALLS).containsExactly("a1");
+        recover();
+        assertDrained(List.of("a"), 2);
+        assertThat(CALLS).containsExactly("a1", "a2");
     }
 
     @Test

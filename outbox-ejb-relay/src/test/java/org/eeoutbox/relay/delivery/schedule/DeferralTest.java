@@ -1,0 +1,144 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.TestSettings;
+import org.eeoutbox.relay.delivery.TestCalls;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls that run apart, and jobs that wait for them, on a channel with one thread. The clock moves only when a test says so. */
+class DeferralTest {
+
+    private static final CallTerms SUSPECT = new CallTerms() {
+        @Override
+        public boolean isSuspect() {
+            return true;
+        }
+
+        @Override
+        public boolean runsApart(long elapsedNanos) {
+            return true;
+        }
+    };
+
+    private final List<String> steps = new CopyOnWriteArrayList<>();
+    private final Semaphore gate = new Semaphore(0);
+    private final AtomicLong clock = new AtomicLong();
+    private final AtomicInteger runs = new AtomicInteger();
+    private final Scheduler scheduler = new Scheduler(
+            TestSettings.of(OnFailure.PARK, OptionalInt.empty(), Duration.ofHours(1), 1, Optional.empty()),
+            new CallThreads(1, 1, 1, Thread::new),
+            new PoolReserve(wanted -> wanted, clock::get),
+            clock::get,
+            Batcher.NONE,
+            new Gate() {
+                @Override
+                public boolean mayStart(Job.Task task, Scheduler.Source source) {
+                    return true;
+                }
+
+                @Override
+                public void becameSlow(Job.Task task) {
+                    steps.add("slow");
+                }
+
+                @Override
+                public void movedApart(Job.Task task, boolean wasSlow) {
+                    steps.add("apart " + wasSlow);
+                }
+            });
+    private final Scheduler.Source copies = scheduler.newSource();
+    private final Scheduler.Source events = scheduler.newSource();
+
+    @AfterEach
+    void stop() {
+        gate.release(10);
+        scheduler.stop();
+    }
+
+    private static void eventually(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(condition);
+    }
+
+    private Job submitCopy(String id) {
+        return copies.submit(id, watch -> {
+            runs.incrementAndGet();
+            Watch.Admission admission = watch.begin(TestCalls.of(id), SUSPECT);
+            if (admission == Watch.Admission.NO_ROOM) {
+                watch.defer(() -> false);
+                return Job.Next.retryAfter(0);
+            }
+            if (admission == Watch.Admission.GRANTED) {
+                gate.acquireUninterruptibly();
+                watch.end();
+            }
+            return Job.Next.finish(() -> steps.add(id + " " + admission));
+        });
+    }
+
+    @Test
+    void aDeferredJobTakesNoThreadAndOnlyItsOwnSourcesCapacity() {
+        scheduler.start();
+        submitCopy("1");
+        Job second = submitCopy("2");
+        eventually(() -> scheduler.isDeferred(second));
+
+        events.submit("event", watch -> Job.Next.finish(() -> steps.add("event")));
+
+        eventually(() -> steps.contains("event"));
+        assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(0, 1);
+        assertThat(List.of(copies.hasDeferredJobs(), events.hasDeferredJobs())).containsExactly(true, false);
+        assertThat(runs).hasValue(2);
+        gate.release(2);
+        eventually(() -> steps.contains("2 GRANTED") && steps.contains("1 GRANTED"));
+        assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(1, 1);
+        assertThat(copies.hasDeferredJobs()).isFalse();
+        assertThat(steps).contains("apart false").doesNotContain("slow");
+    }
+
+    @Test
+    void aCancelledJobStopsWaiting() {
+        scheduler.start();
+        submitCopy("1");
+        Job second = submitCopy("2");
+        eventually(() -> scheduler.isDeferred(second));
+
+        scheduler.cancel(second);
+
+        eventually(() -> steps.contains("2 WITHDRAWN"));
+    }
+
+    @Test
+    void aJobRunsAgainWhenAnyOfItsConditionsHoldsAndAtTheLatestAfterTenSeconds() {
+        AtomicBoolean due = new AtomicBoolean();
+        scheduler.start();
+        Job job = copies.submit("1", watch -> {
+            due.set(false);
+            watch.defer(due::get);
+            watch.defer(() -> false);
+            runs.incrementAndGet();
+            return Job.Next.retryAfter(0);
+        });
+        eventually(() -> scheduler.isDeferred(job));
+
+        due.set(true);
+        eventually(() -> runs.get() == 2 && scheduler.isDeferred(job));
+        clock.addAndGet(Duration.ofSeconds(10).toNanos());
+
+        eventually(() -> runs.get() == 3 && scheduler.isDeferred(job));
+        assertThat(copies.capacity()).isZero();
+    }
+}

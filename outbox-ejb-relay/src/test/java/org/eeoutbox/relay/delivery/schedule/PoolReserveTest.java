@@ -1,0 +1,109 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eeoutbox.relay.delivery.schedule.PoolReserve.Room;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PoolReserveTest {
+
+    private final AtomicLong clock = new AtomicLong(-1_000);
+    private final List<Integer> counts = new ArrayList<>();
+    private int free;
+    private final PoolReserve reserve = new PoolReserve(
+            wanted -> {
+                counts.add(wanted);
+                return Math.min(wanted, free);
+            },
+            clock::get);
+
+    /** Begins calls for as long as there is room, and returns their number. */
+    private int fill(boolean expectedSlow, int connectionsEach) {
+        int calls = 0;
+        while (calls < 100) {
+            reserve.count();
+            if (reserve.room(expectedSlow) != Room.ENOUGH) {
+                break;
+            }
+            reserve.add();
+            free -= connectionsEach;
+            calls++;
+        }
+        return calls;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "1, 1, 0", "5, 3, 1", "10, 6, 2", "20, 12, 3", "32, 20, 6", "100, 88, 6"})
+    void slowCallsLeaveTwoConnectionsForEveryThreeAndOtherCallsHalfOfThat(int pool, int slow, int others) {
+        free = pool;
+
+        assertThat(fill(true, 1)).isEqualTo(slow);
+        assertThat(fill(false, 1)).isEqualTo(others);
+    }
+
+    @Test
+    void callsThatHoldNoConnectionAreNotLimited() {
+        free = 13;
+
+        assertThat(fill(true, 0)).isEqualTo(100);
+        assertThat(counts).allMatch(wanted -> wanted <= 13);
+    }
+
+    @Test
+    void aCallThatEndsMakesRoomWithoutACount() {
+        free = 20;
+        fill(true, 1);
+        counts.clear();
+
+        reserve.remove();
+
+        assertThat(fill(true, 1)).isOne();
+        assertThat(counts).isEmpty();
+    }
+
+    @Test
+    void aCountThatFindsTooFewIsRepeatedEverMoreRarely() {
+        free = 20;
+        fill(true, 1);
+
+        for (long millis : new long[] {250, 1_000, 4_000, 16_000, 30_000, 30_000}) {
+            clock.addAndGet(Duration.ofMillis(millis).toNanos() - 1);
+            assertThat(reserve.room(true)).isEqualTo(Room.NONE);
+            clock.incrementAndGet();
+            assertThat(reserve.room(true)).isEqualTo(Room.UNKNOWN);
+            reserve.count();
+        }
+    }
+
+    @Test
+    void roomIsCountedAgainAfterTenSecondsSinceTheApplicationMayNeedMoreNow() {
+        free = 20;
+        reserve.add();
+        reserve.count();
+        free = 0;
+
+        clock.addAndGet(Duration.ofSeconds(10).toNanos() - 1);
+        assertThat(fill(true, 0)).isOne();
+        reserve.remove();
+        clock.addAndGet(Duration.ofSeconds(10).toNanos());
+
+        assertThat(fill(true, 0)).isZero();
+    }
+
+    @Test
+    void theNextIncidentBeginsWithANewCount() {
+        reserve.add();
+        reserve.count();
+        assertThat(reserve.room(false)).isEqualTo(Room.NONE);
+
+        reserve.remove();
+
+        assertThat(reserve.room(false)).isEqualTo(Room.UNKNOWN);
+    }
+}
