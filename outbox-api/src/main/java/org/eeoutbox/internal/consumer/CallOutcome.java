@@ -26,6 +26,7 @@ public final class CallOutcome {
     private @Nullable Throwable inboxFailure;
     private @Nullable AtomicBoolean committed;
     private boolean ended;
+    private volatile boolean ignored;
     private volatile @Nullable SharedTransaction shared;
 
     /**
@@ -118,6 +119,24 @@ public final class CallOutcome {
      */
     public Optional<SharedTransaction> shared() {
         return Optional.ofNullable(shared);
+    }
+
+    /**
+     * Notes whether the inbox keeps the event from the method.
+     *
+     * @param ignored true until the method begins
+     */
+    public void setIgnored(boolean ignored) {
+        this.ignored = ignored;
+    }
+
+    /**
+     * Tells a duplicate from a call that shows how the consumer is doing.
+     *
+     * @return whether the inbox has kept the event from the method
+     */
+    public boolean isIgnored() {
+        return ignored;
     }
 
     /**

@@ -132,7 +132,9 @@ public class IdempotentInterceptor {
             Keys own = keys.computeIfAbsent(delivery.signature(), this::keysOf);
             String consumer = own.consumer();
             ReceivedEvent event = identify(delivery, consumer);
+            outcome.setIgnored(true);
             Inbox.Work<Exception> work = () -> {
+                outcome.setIgnored(false);
                 outcome.requireCommittable(call.proceed());
                 outcome.shared().ifPresent(SharedTransaction::flush);
             };

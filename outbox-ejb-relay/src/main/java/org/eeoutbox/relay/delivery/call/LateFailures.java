@@ -1,8 +1,10 @@
 package org.eeoutbox.relay.delivery.call;
 
-import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
@@ -14,8 +16,10 @@ import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
  */
 final class LateFailures {
 
-    /** Nothing else removes those whose copies another node has delivered. */
-    private static final int MAX_SIZE = 100;
+    /** Another node may have delivered the copy, and a later replay of the event must get its call. */
+    private static final long EXPIRY_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private record Late(Failure failure, long at) {}
 
     private record Key(String id, Optional<String> source, Optional<String> tenant) {
         Key(Envelope event) {
@@ -26,19 +30,27 @@ final class LateFailures {
         }
     }
 
-    private final Map<Key, Failure> failures = new LinkedHashMap<>();
+    private final Map<Key, Late> failures = new HashMap<>();
+    private final LongSupplier clock;
+
+    LateFailures(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+    }
 
     /** Ignores an ordinary failure, after which the copy is called anyway. */
     synchronized void add(Envelope event, Failure failure) {
         if (failure.kind() == Kind.PERMANENT || failure.kind() == Kind.WAIT) {
-            failures.put(new Key(event), failure);
-        }
-        if (failures.size() > MAX_SIZE) {
-            failures.remove(failures.keySet().iterator().next());
+            removeExpired();
+            failures.put(new Key(event), new Late(failure, clock.getAsLong()));
         }
     }
 
     synchronized Optional<Failure> take(Envelope event) {
-        return failures.isEmpty() ? Optional.empty() : Optional.ofNullable(failures.remove(new Key(event)));
+        removeExpired();
+        return Optional.ofNullable(failures.remove(new Key(event))).map(Late::failure);
+    }
+
+    private void removeExpired() {
+        failures.values().removeIf(late -> clock.getAsLong() - late.at() >= EXPIRY_NANOS);
     }
 }

@@ -42,7 +42,7 @@ public final class Recipient {
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
     private final Recoveries recoveries;
-    private final LateFailures lateFailures = new LateFailures();
+    private final LateFailures lateFailures;
     private volatile boolean paused;
 
     /** The observers are a live list, and what they throw is dropped. */
@@ -56,6 +56,7 @@ public final class Recipient {
         this.consumer = consumer;
         this.hold = hold;
         this.isolation = isolation;
+        this.lateFailures = new LateFailures(isolation::now);
         this.judge = judge;
         this.observers = observers;
         this.limiter = limiter;
@@ -107,11 +108,8 @@ public final class Recipient {
         if (earlier != null) {
             Verdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
             ConsumerTurn turn = turn(route, subject);
-            turn.called(consumer.channel()
-                    .settings()
-                    .timeout()
-                    .orElse(Duration.ZERO)
-                    .toNanos());
+            Duration timeout = consumer.channel().settings().timeout().orElse(Duration.ZERO);
+            turn.called(timeout.toNanos(), /* ignored= */ false);
             return entry.after(turn.failed(verdict, entry));
         }
         Action action;
@@ -148,9 +146,10 @@ public final class Recipient {
         if (late.isPresent()) {
             return late.get();
         }
-        Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(watch, this::isWithdrawn);
+        Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
         Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch) : refusal;
-        if (verdict == Verdict.NotCalled.DEFERRED && judge.isStopping()) {
+        boolean waits = verdict == Verdict.NotCalled.DEFERRED || verdict == Verdict.NotCalled.OUTAGE_SUSPECTED;
+        if (waits && judge.isStopping()) {
             return Verdict.ABANDONED;
         }
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
@@ -188,7 +187,7 @@ public final class Recipient {
             if (admission == Watch.Admission.STILL_RUNNING) {
                 thrown = Optional.of(CallTimeoutException.stillRunning(
                         call, consumer.channel().settings()));
-                turn.called(0);
+                turn.called(0, /* ignored= */ false);
             } else {
                 thrown = observed(call, route.scope(), turn);
                 if (!end(call, thrown.orElse(null), turn, watch)) {
@@ -237,7 +236,7 @@ public final class Recipient {
         observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
         long start = turn.now();
         Optional<Throwable> thrown = call.run(tenant);
-        turn.called(turn.now() - start);
+        turn.called(turn.now() - start, call.outcome().isIgnored());
         endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
         return thrown;
     }

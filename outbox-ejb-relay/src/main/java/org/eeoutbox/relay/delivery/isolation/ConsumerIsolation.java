@@ -62,7 +62,8 @@ public final class ConsumerIsolation {
         this.suspectUntil = nanoClock.getAsLong();
     }
 
-    long now() {
+    /** The clock by which calls are timed. */
+    public long now() {
         return clock.getAsLong();
     }
 
@@ -85,13 +86,11 @@ public final class ConsumerIsolation {
 
     /** Whether it is diverted for any tenant. */
     public synchronized boolean isDiverted() {
-        forgetOld();
-        return histories.values().stream().anyMatch(history -> history.diversion.isOn(now()));
+        return histories.values().stream().anyMatch(history -> !isOld(history) && history.diversion.isOn(now()));
     }
 
     /** Whether its circuit breaker is open for any tenant. */
     public synchronized boolean isCircuitOpen() {
-        forgetOld();
         return histories.values().stream().anyMatch(history -> history.breaker.isOpen());
     }
 
@@ -129,6 +128,20 @@ public final class ConsumerIsolation {
             }
             return history.breaker.isOpen() ? history.breaker.ask(aggregate, now()) : null;
         }
+    }
+
+    /** A copy was a duplicate. If it was a probe, the next one need not wait. */
+    void repeatProbe(@Nullable String tenant) {
+        if (isOpen(tenant)) {
+            synchronized (this) {
+                touch(tenant).breaker.makeProbeDue(now());
+            }
+        }
+    }
+
+    synchronized boolean isUndecided(@Nullable String tenant) {
+        CallHistory history = find(tenant);
+        return history != null && history.breaker.isUndecided(now());
     }
 
     synchronized boolean mayProbe(@Nullable String tenant) {
@@ -237,15 +250,15 @@ public final class ConsumerIsolation {
         }
     }
 
-    /** Counts an ordinary failure for the circuit breaker, and returns whether that is open. */
-    boolean countFailure(@Nullable String tenant, Object aggregate, boolean retry) {
+    /** Counts an ordinary failure for the circuit breaker, and returns whether that is open. A retry has used an attempt before. */
+    boolean countFailure(@Nullable String tenant, Object aggregate, boolean retry, long nanos) {
         if (!config.settings().circuitBreaker()) {
             return false;
         }
         synchronized (this) {
             CallHistory history = touch(tenant);
             OutageBreaker breaker = history.breaker;
-            breaker.failure(aggregate, retry, now());
+            breaker.failure(aggregate, retry, nanos, now());
             add(failedTenants, tenant);
             if (failedTenants.size() > OutageBreaker.FEW) {
                 breaker.open(now());
@@ -273,7 +286,7 @@ public final class ConsumerIsolation {
     private CallHistory touch(@Nullable String tenant) {
         forgetOld();
         CallHistory known = histories.remove(key(tenant));
-        CallHistory history = known == null ? new CallHistory(now()) : known;
+        CallHistory history = known == null || isOld(known) ? new CallHistory(now()) : known;
         history.touchedAt = now();
         histories.put(key(tenant), history);
         blank = false;
@@ -292,8 +305,9 @@ public final class ConsumerIsolation {
         }
     }
 
+    /** An open circuit breaker stays, also through a long pause. */
     private boolean isOld(CallHistory history) {
-        return now() - history.touchedAt >= MEMORY_NANOS;
+        return !history.breaker.isOpen() && now() - history.touchedAt >= MEMORY_NANOS;
     }
 
     private static String key(@Nullable String tenant) {

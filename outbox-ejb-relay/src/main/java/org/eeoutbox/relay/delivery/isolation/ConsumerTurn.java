@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TypedConsumer;
@@ -44,6 +45,7 @@ public final class ConsumerTurn implements CallTerms {
     private final Subject subject;
     private final boolean suspect;
     private boolean called;
+    private boolean reachedMethod;
     private long nanos;
 
     /** Set under the scheduler's lock. */
@@ -75,11 +77,14 @@ public final class ConsumerTurn implements CallTerms {
      *
      * @param withdrawn ends a wait in memory
      */
-    public @Nullable Verdict refusal(Watch watch, BooleanSupplier withdrawn) {
+    public @Nullable Verdict refusal(Attempt attempt, Watch watch, BooleanSupplier withdrawn) {
         if (!isCopy()) {
             boolean diverted =
                     subject == Subject.EVENT && isolation.parksEvents(tenant()) && !isolation.isDirectProbe(tenant());
             return diverted ? Verdict.NotCalled.DIVERTED : null;
+        }
+        if (attempt.last() && isolation.isUndecided(tenant())) {
+            return Verdict.NotCalled.OUTAGE_SUSPECTED;
         }
         OutageBreaker.Answer answer = isolation.offerCopy(tenant(), aggregate());
         if (answer == null || answer == OutageBreaker.Answer.PROBE) {
@@ -129,9 +134,10 @@ public final class ConsumerTurn implements CallTerms {
         return isolation.now();
     }
 
-    /** One of the consumer's methods has been called, and has taken so long. */
-    public void called(long callNanos) {
+    /** One of the consumer's methods has been called, and has taken so long. The inbox may have ignored the event. */
+    public void called(long callNanos, boolean ignored) {
         called = true;
+        reachedMethod |= !ignored;
         nanos += callNanos;
     }
 
@@ -139,9 +145,13 @@ public final class ConsumerTurn implements CallTerms {
         return called;
     }
 
-    /** All calls of the turn have succeeded. */
+    /** All calls of the turn have succeeded. A duplicate does that during an outage too, so it shows nothing. */
     public void succeeded() {
-        isolation.succeeded(tenant(), nanos);
+        if (reachedMethod) {
+            isolation.succeeded(tenant(), nanos);
+        } else if (isCopy()) {
+            isolation.repeatProbe(tenant());
+        }
     }
 
     /** Notes a failure whose cause is not known, as in a batch. */
@@ -156,7 +166,7 @@ public final class ConsumerTurn implements CallTerms {
             failed();
         }
         if (failure.kind() != Kind.FAILED
-                || !entry.isExcused(isolation.countFailure(tenant(), aggregate(), isRetry()))) {
+                || !entry.isExcused(isolation.countFailure(tenant(), aggregate(), entry.hasUsedAttempts(), nanos))) {
             return verdict;
         }
         return new Failure(Kind.CIRCUIT_OPEN, failure.where(), failure.cause(), isolation.postponement(tenant()));
@@ -193,11 +203,15 @@ public final class ConsumerTurn implements CallTerms {
 
     /**
      * A hanging call would hold back its event's other consumers, its aggregate, and a broker's acks. So the event is parked while
-     * the call goes on. That takes the inbox, which ignores the copy if the call commits after all.
+     * the call goes on. That takes the inbox, which ignores the copy if the call commits after all. If the inbox rejects gaps, parking
+     * a broker's message writes to it, and would wait for the call's lock.
      */
     @Override
     public boolean isLeftBehind() {
-        return hangs && subject == Subject.EVENT && consumer.isIdempotent();
+        return hangs
+                && subject == Subject.EVENT
+                && consumer.isIdempotent()
+                && (consumer.channel().isLocal() || !consumer.rejectsGaps());
     }
 
     @Override

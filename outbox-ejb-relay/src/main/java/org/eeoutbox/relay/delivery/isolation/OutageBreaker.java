@@ -30,8 +30,11 @@ final class OutageBreaker {
     private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long MAX_POSTPONEMENT_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** For so long it waits for the next aggregate to fail, or for two calls' time if that is longer. */
+    private static final long UNDECIDED_NANOS = Duration.ofSeconds(10).toNanos();
+
     /** For so long after a success, a retry that fails again shows only that its event is at fault. */
-    private static final long WORKING_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long WORKING_NANOS = Duration.ofSeconds(15).toNanos();
 
     /** The aggregates that have failed since the last success or, while it is open, in this round. */
     private final Set<Object> failed = new HashSet<>();
@@ -39,6 +42,7 @@ final class OutageBreaker {
     private boolean open;
     private boolean hasSucceeded;
     private long succeededAt;
+    private long undecidedUntil;
     private long openedAt;
     private long interval;
     private long probeAt;
@@ -48,10 +52,17 @@ final class OutageBreaker {
         return open;
     }
 
-    /** Notes an ordinary failure, which may open it. */
-    void failure(Object aggregate, boolean retry, long now) {
-        if (open || !(retry && hasSucceeded && now - succeededAt < WORKING_NANOS)) {
+    /** Whether it may be about to open, since further aggregates keep failing and nothing succeeds. */
+    boolean isUndecided(long now) {
+        return !open && !failed.isEmpty() && now - undecidedUntil < 0;
+    }
+
+    /** Notes an ordinary failure that has taken so long, which may open it. */
+    void failure(Object aggregate, boolean retry, long nanos, long now) {
+        boolean counts = open || !(retry && hasSucceeded && now - succeededAt < WORKING_NANOS);
+        if (counts && !failed.contains(aggregate)) {
             remember(aggregate);
+            undecidedUntil = now + Math.max(UNDECIDED_NANOS, 2 * nanos);
         }
         if (failed.size() > FEW) {
             open(now);
@@ -73,6 +84,10 @@ final class OutageBreaker {
         failed.clear();
         hasSucceeded = true;
         succeededAt = now;
+    }
+
+    void makeProbeDue(long now) {
+        probeAt = now;
     }
 
     boolean isProbeDue(long now) {

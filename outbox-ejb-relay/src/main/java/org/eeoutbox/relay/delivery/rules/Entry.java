@@ -108,6 +108,11 @@ public final class Entry {
         return tally.failures() > 0;
     }
 
+    /** Whether a failure has been the event's fault, also before its row was claimed. */
+    public boolean hasUsedAttempts() {
+        return tally.attempts() > 0;
+    }
+
     public boolean awaitsTurn() {
         return action == null;
     }

@@ -118,7 +118,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                             : plain(PARK, tally);
                 case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, tally);
                 case PAUSED -> parks() ? plain(PARK, tally) : postpone(Duration.ofSeconds(1), tally);
-                case STILL_CALLED -> postpone(Duration.ofSeconds(1), tally);
+                case STILL_CALLED, OUTAGE_SUSPECTED -> postpone(Duration.ofSeconds(1), tally);
                 case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, tally);
             };
         }

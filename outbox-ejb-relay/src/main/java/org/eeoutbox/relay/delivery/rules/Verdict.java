@@ -40,6 +40,8 @@ public sealed interface Verdict {
         STORE_FOUND,
         /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */
         DIVERTED,
+        /** The call would be the last attempt, and the consumer's circuit breaker may be about to open. */
+        OUTAGE_SUSPECTED,
         /** The consumer cannot take another call yet, and the scheduler knows when it can. */
         DEFERRED
     }

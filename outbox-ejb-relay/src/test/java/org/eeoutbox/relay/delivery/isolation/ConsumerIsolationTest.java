@@ -179,7 +179,7 @@ class ConsumerIsolationTest {
         billing = with(new Config(false, SLOW_AFTER, IsolationSettings.NONE));
 
         failSlowly(null);
-        IntStream.range(0, 10).forEach(order -> billing.countFailure(null, order, false));
+        IntStream.range(0, 10).forEach(order -> billing.countFailure(null, order, false, 0));
 
         assertThat(billing.parksEvents(null) || billing.isOverdue(null, TEN_MINUTES))
                 .isFalse();
@@ -189,7 +189,7 @@ class ConsumerIsolationTest {
     void aBreakerParksTheEventsOfItsTenantAlsoForAChannelsOnlyConsumer() {
         billing = with(new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
 
-        assertThat(IntStream.range(0, 6).mapToObj(order -> billing.countFailure("a", order, false)))
+        assertThat(IntStream.range(0, 6).mapToObj(order -> billing.countFailure("a", order, false, 0)))
                 .containsExactly(false, false, false, false, false, true);
 
         assertThat(billing.parksEvents("a") && billing.isOpen("a") && billing.isCircuitOpen())
@@ -198,7 +198,7 @@ class ConsumerIsolationTest {
                 .isFalse();
         assertThat(billing.mayProbe("a")).isFalse();
         assertThat(billing.offerCopy("a", "new")).isEqualTo(OutageBreaker.Answer.NOT_DUE);
-        clock.addAndGet(SECOND);
+        clock.addAndGet(TEN_MINUTES);
         assertThat(billing.mayProbe("a")).isTrue();
         assertThat(billing.offerCopy("a", "new")).isEqualTo(OutageBreaker.Answer.PROBE);
         billing.succeeded("a", MILLI);
@@ -209,11 +209,11 @@ class ConsumerIsolationTest {
     @Test
     void manyTenantsWithFewEventsEachOpenTheirBreakersUnlessOneSucceeds() {
         billing = with(new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
-        IntStream.range(0, 5).forEach(tenant -> billing.countFailure("t" + tenant, "order", false));
+        IntStream.range(0, 5).forEach(tenant -> billing.countFailure("t" + tenant, "order", false, 0));
         billing.succeeded("well", MILLI);
 
-        assertThat(IntStream.range(0, 6).mapToObj(tenant -> billing.countFailure("u" + tenant, "order", false)))
+        assertThat(IntStream.range(0, 6).mapToObj(tenant -> billing.countFailure("u" + tenant, "order", false, 0)))
                 .containsExactly(false, false, false, false, false, true);
-        assertThat(billing.countFailure("u0", "order", true)).isTrue();
+        assertThat(billing.countFailure("u0", "order", true, 0)).isTrue();
     }
 }

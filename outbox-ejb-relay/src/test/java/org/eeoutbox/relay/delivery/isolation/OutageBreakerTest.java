@@ -17,7 +17,7 @@ class OutageBreakerTest {
     private long now = 7 * SECOND;
 
     private void fail(int aggregates, boolean retry) {
-        IntStream.range(0, aggregates).forEach(aggregate -> breaker.failure(aggregate, retry, now));
+        IntStream.range(0, aggregates).forEach(aggregate -> breaker.failure(aggregate, retry, 0, now));
     }
 
     @Test
@@ -25,7 +25,7 @@ class OutageBreakerTest {
         fail(5, false);
         fail(5, true);
         breaker.success(now);
-        breaker.failure("sixth", false, now);
+        breaker.failure("sixth", false, 0, now);
         fail(4, false);
         assertThat(breaker.isOpen()).isFalse();
 
@@ -37,9 +37,9 @@ class OutageBreakerTest {
     }
 
     @Test
-    void retriesOpenItOnlyIfNothingHasSucceededForAMinute() {
+    void retriesOpenItOnlyIfNothingHasSucceededFor15Seconds() {
         breaker.success(now);
-        now += 60 * SECOND - 1;
+        now += 15 * SECOND - 1;
         fail(40, true);
         assertThat(breaker.isOpen()).isFalse();
 
@@ -47,6 +47,24 @@ class OutageBreakerTest {
         fail(6, true);
 
         assertThat(breaker.isOpen()).isTrue();
+    }
+
+    @Test
+    void itIsUndecidedForTenSecondsOrTwoCallsAfterEachFurtherAggregate() {
+        assertThat(breaker.isUndecided(-SECOND)).isFalse();
+        breaker.failure("a", false, SECOND, now);
+        breaker.failure("a", true, SECOND, now + SECOND);
+        assertThat(breaker.isUndecided(now + 10 * SECOND - 1)).isTrue();
+        assertThat(breaker.isUndecided(now + 10 * SECOND)).isFalse();
+
+        breaker.failure("b", false, 60 * SECOND, now);
+        assertThat(breaker.isUndecided(now + 120 * SECOND - 1)).isTrue();
+        assertThat(breaker.isUndecided(now + 120 * SECOND)).isFalse();
+
+        breaker.success(now);
+        assertThat(breaker.isUndecided(now)).isFalse();
+        fail(6, false);
+        assertThat(breaker.isUndecided(now)).isFalse();
     }
 
     @Test
@@ -65,7 +83,7 @@ class OutageBreakerTest {
             assertThat(breaker.ask(now, now)).isEqualTo(NOT_DUE);
             now++;
             assertThat(breaker.ask(now, now)).isEqualTo(PROBE);
-            breaker.failure(now, false, now);
+            breaker.failure(now, false, 0, now);
         }
     }
 

@@ -15,6 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +79,30 @@ class ConsumerOutageTest extends SickConsumerCase {
     }
 
     @Test
+    void aLastAttemptWaitsWhileFurtherAggregatesKeepFailing() {
+        // A failure that has taken five minutes keeps the question open for ten.
+        SickConsumers.service = (event, metadata) -> {
+            goDown();
+            nodes.advance(Duration.ofMinutes(5));
+            throw new ConnectException("Connection timed out");
+        };
+        nodes.start();
+        fire("orders", List.of("first"), 1);
+        passTimeUntil(
+                Duration.ZERO,
+                () -> !waiting("id", "reason = 'running' AND attempts = 1").isEmpty());
+        List<String> others = aggregates("a", 5);
+
+        fire("orders", others, 1);
+
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+        assertThat(last).isEmpty();
+        recover();
+        passTimeUntil(PROBE_INTERVAL, () -> !billed().isEmpty());
+        assertDrained(Stream.concat(Stream.of("first"), others.stream()).toList(), 1);
+    }
+
+    @Test
     void onlyProbesAreCalledAndAStopDoesNotWaitForThem() {
         goDown();
         Nodes.Node node = nodes.start();
@@ -95,6 +121,47 @@ class ConsumerOutageTest extends SickConsumerCase {
         assertThat(waiting("id", "aggregateid LIKE 'b%' AND attempts > 0")).isEmpty();
         node.stop(Duration.ofMinutes(5));
         assertThat(outbox.pending()).hasSize(66);
+    }
+
+    @Test
+    void redeliveredEventsNeitherCloseItNorHoldUpItsProbes() {
+        Nodes.Node node = nodes.start();
+        List<Envelope> old = aggregates("old", 30).stream()
+                .map(aggregate -> Records.paid(aggregate, 1))
+                .toList();
+        node.receive("payments", old);
+        eventually().until(() -> billed().size() == old.size());
+        goDown();
+        node.receive(
+                "payments",
+                aggregates("a", 6).stream().map(each -> Records.paid(each, 1)).toList());
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+
+        List<String> acked = node.receive("payments", old);
+
+        eventually().until(() -> acked.size() == old.size() && outbox.pending().size() == 6);
+        assertThat(log("OUTBOX-376")).isEmpty();
+        assertThat(billed()).hasSameSizeAs(old);
+    }
+
+    @Test
+    void afterOneSuccessInAnOutageTheEventsThatHaveOnlyWaitedOpenItAgain() {
+        goDown();
+        Nodes.Node node = nodes.start();
+        fire("orders", aggregates("a", 20), 1);
+        eventually().until(() -> log("OUTBOX-375").size() == 1);
+        passTimeUntil(
+                PROBE_INTERVAL,
+                () -> waiting("id", "error_kind = 'circuit-open' AND attempts = 0")
+                                .size()
+                        >= 14);
+        SickConsumers.service = (event, metadata) -> goDown();
+
+        passTimeUntil(PROBE_INTERVAL, () -> log("OUTBOX-376").size() == 1);
+
+        ConsumerIsolation billing = node.engine.isolation("orders", "billing");
+        passTimeUntil(Duration.ZERO, billing::isCircuitOpen);
+        assertThat(waiting("id", "attempts = 0")).hasSizeGreaterThanOrEqualTo(5);
     }
 
     @Test
@@ -117,7 +184,7 @@ class ConsumerOutageTest extends SickConsumerCase {
         fire("orders", aggregates("waits", 6), 1);
         fire("orders", poison, 1);
 
-        passTimeUntil(Duration.ZERO, () -> outbox.quarantined().size() == 11);
+        passTimeUntil(Duration.ofSeconds(1), () -> outbox.quarantined().size() == 11);
 
         assertThat(last).containsExactlyInAnyOrderElementsOf(events(poison, 1));
         assertThat(log("OUTBOX-375")).isEmpty();
@@ -134,7 +201,7 @@ class ConsumerOutageTest extends SickConsumerCase {
         };
         nodes.start();
         fire("orders", List.of("early"), 1);
-        passTimeUntil(Duration.ZERO, answer::hasQueuedThreads);
+        passTimeUntil(Duration.ofSeconds(1), answer::hasQueuedThreads);
         List<String> others = aggregates("a", 8);
         fire("orders", others, 1);
         eventually().until(() -> log("OUTBOX-375").size() == 1);
