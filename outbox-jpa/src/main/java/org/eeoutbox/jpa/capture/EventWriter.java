@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
@@ -44,17 +45,28 @@ final class EventWriter {
     private final CallerSql sql;
     private final Dialect dialect;
     private final Optional<EntityCapture> entities;
+    private final Function<Map<String, String>, String> headerColumn;
 
     /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this(sql, schema, Optional.empty());
+        this(sql, schema, Optional.empty(), Headers::toColumn);
     }
 
     EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
-        this(sql, schema, Optional.of(entities));
+        this(sql, schema, Optional.of(entities), Headers::toColumn);
     }
 
-    private EventWriter(TransactionSql sql, Schema schema, Optional<EntityCapture> entities) {
+    /** A writer for one event, whose headers have been encoded for its database. */
+    static EventWriter withHeaderColumn(TransactionSql sql, Schema schema, String column) {
+        return new EventWriter(sql, schema, Optional.empty(), headers -> column);
+    }
+
+    private EventWriter(
+            TransactionSql sql,
+            Schema schema,
+            Optional<EntityCapture> entities,
+            Function<Map<String, String>, String> headerColumn) {
+        this.headerColumn = headerColumn;
         this.verbatim = sql;
         this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
@@ -201,7 +213,7 @@ final class EventWriter {
                 bind("?", message.version(), parameters),
                 bind("?", message.contentType(), parameters),
                 bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
-                bind("?", Headers.toColumn(event.headers()), parameters),
+                bind("?", headerColumn.apply(event.headers()), parameters),
                 bind("?", SharedPayload.of(message), parameters));
     }
 

@@ -15,6 +15,7 @@ import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
@@ -28,6 +29,7 @@ import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
@@ -63,12 +65,12 @@ public final class JdbcParking implements Parking {
 
     @Override
     public State state(AggregateKey key) {
-        return read(sql -> queue(sql, key).state());
+        return readQueue(sql -> queue(sql, key).state(), State.EMPTY);
     }
 
     @Override
     public Set<AggregateKey> withoutQueue(Set<AggregateKey> aggregates) {
-        return read(sql -> {
+        Sql.Work<Set<AggregateKey>> query = sql -> {
             if (aggregates.isEmpty()
                     || !ParkedQueues.mayExistOn(
                             sql, aggregates.iterator().next().channel())) {
@@ -86,12 +88,14 @@ public final class JdbcParking implements Parking {
                 }
             }
             return empty;
-        });
+        };
+        // One key spoils the statement for all, and each is then looked up alone.
+        return readQueue(query, Set.of());
     }
 
     @Override
     public List<EventOrder> first(AggregateKey key, int copies) {
-        return read(sql -> queue(sql, key).first(copies));
+        return readQueue(sql -> queue(sql, key).first(copies), List.of());
     }
 
     @Override
@@ -105,7 +109,7 @@ public final class JdbcParking implements Parking {
 
     @Override
     public boolean hasScheduled(AggregateKey key) {
-        return read(sql -> queue(sql, key).hasScheduled());
+        return readQueue(sql -> queue(sql, key).hasScheduled(), false);
     }
 
     @Override
@@ -168,6 +172,20 @@ public final class JdbcParking implements Parking {
         }
     }
 
+    /** An aggregate whose key the database cannot store has no queue, and its events must still be delivered. */
+    private <T> T readQueue(Sql.Work<T> query, T forUnstorableKey) {
+        return read(sql -> {
+            try {
+                return query.in(sql);
+            } catch (SQLException e) {
+                if (SqlErrors.isUntranslatable(e)) {
+                    return forUnstorableKey;
+                }
+                throw e;
+            }
+        });
+    }
+
     private <T> T read(Sql.Work<T> query) {
         try {
             return runner.read(query);
@@ -199,13 +217,20 @@ public final class JdbcParking implements Parking {
                     if (copy.availableAt().isPresent()) {
                         copy = copy.toBuilder().availableAt(sql.now()).build();
                     }
-                    new EventWriter(capture, schema)
+                    EventWriter.withHeaderColumn(capture, schema, Headers.toColumn(sql, copy.headers()))
                             .write(List.of(new PendingEvent(id, copy, Instant.now(), shard, copy.headers())));
                 }
                 schema.dialect().makeDurable(sql);
                 return Optional.of(shard);
             });
         } catch (SQLException | PersistenceException | OutboxCaptureException e) {
+            SQLException cause = SqlErrors.cause(e).orElse(null);
+            if (cause != null && SqlErrors.isUntranslatable(cause)) {
+                throw new OutboxMessageException(
+                        "Cannot park an event with this key, type or content type on the channel '" + channel + "'"
+                                + SqlErrors.describe(cause),
+                        e);
+            }
             throw new OutboxStoreException("Cannot park an event on the channel '" + channel + "'. See the cause.", e);
         }
     }

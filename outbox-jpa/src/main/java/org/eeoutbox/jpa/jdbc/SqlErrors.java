@@ -7,6 +7,8 @@ import org.eeoutbox.internal.log.Causes;
 /** Interprets database errors by their SQLState. */
 public final class SqlErrors {
 
+    private static final String UNTRANSLATABLE = "22P05";
+
     private SqlErrors() {}
 
     /** The end of a sentence: the database's message and, where it is known, the fix. */
@@ -24,6 +26,7 @@ public final class SqlErrors {
                         + " grants what each part of the outbox needs.";
             case "42P05", "26000" -> " Behind PgBouncer, add prepareThreshold=0 to the JDBC URL.";
             case "57014", "70100" -> " It waited too long for a lock, or ran longer than the read timeout allows.";
+            case UNTRANSLATABLE -> " The database's encoding lacks that character; one created with UTF8 has all.";
             default -> "";
         };
     }
@@ -34,6 +37,11 @@ public final class SqlErrors {
                 .filter(SQLException.class::isInstance)
                 .map(SQLException.class::cast)
                 .findFirst();
+    }
+
+    /** Whether a value has a character that the database's encoding lacks. */
+    public static boolean isUntranslatable(SQLException failure) {
+        return UNTRANSLATABLE.equals(failure.getSQLState());
     }
 
     /** Whether the user may not read a table, or cannot see it. H2 has a state of its own for that. */

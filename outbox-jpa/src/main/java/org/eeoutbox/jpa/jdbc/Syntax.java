@@ -8,6 +8,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,11 @@ public interface Syntax {
     /** Whether outbox_event has the partial index outbox_event_parked. */
     default boolean indexesParkedCopies(Sql sql) throws SQLException {
         return false;
+    }
+
+    /** Those of some code points above ASCII that the database or this connection cannot store. Runs in a transaction. */
+    default Set<Integer> lacking(Sql sql, Set<Integer> characters) throws SQLException {
+        return Set.of();
     }
 
     /** Keeps the driver from loading the whole result into memory. */

@@ -8,9 +8,13 @@ import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
+import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.Sql;
 
 /** The headers of an event as one column: a JSON object of strings, or nothing. */
 public final class Headers {
@@ -36,6 +40,23 @@ public final class Headers {
         JsonObjectBuilder json = Factories.BUILDERS.createObjectBuilder();
         headers.forEach(json::add);
         return json.build().toString();
+    }
+
+    /** The same for one database. The characters that it lacks become JSON's escapes, so that every header is read back whole. */
+    public static String toColumn(Sql sql, Map<String, String> headers) throws SQLException {
+        String json = toColumn(headers);
+        Set<Integer> lacking = json == null ? Set.of() : Texts.lacking(sql, json);
+        if (lacking.isEmpty()) {
+            return json;
+        }
+        StringBuilder escaped = new StringBuilder();
+        for (int character : json.codePoints().toArray()) {
+            for (char unit : Character.toChars(character)) {
+                escaped.append(
+                        lacking.contains(character) ? "\\u" + HexFormat.of().toHexDigits(unit) : unit);
+            }
+        }
+        return escaped.toString();
     }
 
     /** A pattern for {@code LIKE ? ESCAPE '!'} that finds a header in the column. */

@@ -1,5 +1,12 @@
 package org.eeoutbox.jpa.store;
 
+import static java.util.stream.Collectors.toSet;
+
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Set;
+import org.eeoutbox.jpa.jdbc.Sql;
+
 /** Texts from outside that have to fit into a column. */
 public final class Texts {
 
@@ -7,17 +14,37 @@ public final class Texts {
 
     private Texts() {}
 
-    /** A text of at most so many characters, without those that databases refuse: U+0000 and halves of surrogate pairs. */
-    public static String storable(String text, int longest) {
+    /**
+     * A text of at most so many characters, without those that this database refuses. One that its encoding lacks is written like
+     * {@code <U+20AC>}, whose brackets let an erasure still find an id beside it. Needs a transaction.
+     */
+    public static String storable(Sql sql, String text, int longest) throws SQLException {
+        String valid = storable(text, longest, Set.of());
+        Set<Integer> lacking = lacking(sql, valid);
+        return lacking.isEmpty() ? valid : storable(valid, longest, lacking);
+    }
+
+    /** The characters of a text that this database cannot store. It is not asked about ASCII. */
+    static Set<Integer> lacking(Sql sql, String text) throws SQLException {
+        Set<Integer> others =
+                text.codePoints().filter(each -> each > 127).boxed().collect(toSet());
+        return others.isEmpty() ? others : sql.syntax().lacking(sql, others);
+    }
+
+    /** Every database refuses U+0000 and halves of surrogate pairs. */
+    private static String storable(String text, int longest, Set<Integer> lacking) {
         StringBuilder kept = new StringBuilder(Math.min(text.length(), longest));
         for (int at = 0; at < text.length(); ) {
             int character = text.codePointAt(at);
             int length = Character.charCount(character);
-            if (kept.length() + length > longest) {
+            boolean refused = character == 0 || length == 1 && Character.isSurrogate((char) character);
+            String written = lacking.contains(character)
+                    ? String.format(Locale.ROOT, "<U+%04X>", character)
+                    : Character.toString(refused ? REPLACEMENT : character);
+            if (written.length() > longest - kept.length()) {
                 break;
             }
-            boolean refused = character == 0 || length == 1 && Character.isSurrogate((char) character);
-            kept.appendCodePoint(refused ? REPLACEMENT : character);
+            kept.append(written);
             at += length;
         }
         return kept.toString();

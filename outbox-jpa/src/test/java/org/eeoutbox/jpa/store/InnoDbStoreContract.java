@@ -1,17 +1,23 @@
 package org.eeoutbox.jpa.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.spi.OutboxStore;
+import org.junit.jupiter.api.Test;
 
 /** What the store must do on MariaDB and MySQL. */
 abstract class InnoDbStoreContract extends ServerStoreContract {
@@ -37,6 +43,21 @@ abstract class InnoDbStoreContract extends ServerStoreContract {
     @Override
     DataSource ofRelay() {
         return names().areDefault() ? server().as("outbox_relay") : dataSource();
+    }
+
+    /** As with a pool's initial statement. */
+    @Test
+    void aFailureIsStoredThroughAConnectionWithThreeByteUtf8() {
+        DataSource pool = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
+                    Connection connection = ofRelay().getConnection();
+                    Sql.verbatim(connection).execute("SET NAMES utf8mb3");
+                    return connection;
+                });
+        OutboxStore relay = new JdbcOutboxStore(pool, schema(), 8, true);
+        relay.open(Set.of("orders"));
+
+        assertThat(quarantineWith(relay, "500 € 💶")).containsOnly("500 € <U+1F4B6>");
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
@@ -215,6 +216,46 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
                 List.of(), List.of(new Failed(claim.events().get(0), true, hostile, hostile, Optional.empty(), true))));
         assertThat(quarantined()).containsExactly("a1");
         assertThat(lastError()).startsWith("it's \"quoted\" \ufffd \ufffd xxx").hasSizeLessThanOrEqualTo(2_000);
+    }
+
+    @Test
+    void aUnicodeDatabaseKeepsTheExactTextOfAFailure() {
+        String text = "Gebühr: 500 € 💶";
+        assertThat(quarantineWith(store, text)).containsExactly(text, text, text, text);
+    }
+
+    /** Returns the stored kind, error, stack trace and consumer of a failure that has this text in each. */
+    List<String> quarantineWith(OutboxStore relay, String text) {
+        put(SHARD, "a", 1, "a1");
+        Claim claim = relay.claim(SHARD, LIMITS).orElseThrow();
+        Claimed event = claim.events().get(0).withStackTrace(text).withFailedConsumer(text);
+        claim.settle(new Outcome(List.of(), List.of(new Failed(event, true, text, text, Optional.empty(), true))));
+        return Stream.of("error_kind", "error", "stack_trace", "failed_consumer")
+                .map(column ->
+                        texts("SELECT " + column + " FROM outbox_quarantine").get(0))
+                .toList();
+    }
+
+    @Test
+    void aLateSettlementLeavesOutATextThatTheDatabaseRefuses() throws SQLException {
+        put(SHARD, "a", 1, "a1");
+        put(SHARD, "b", 1, "b1");
+        List<Claimed> events;
+        try (Claim claim = store.claim(SHARD, LIMITS).orElseThrow()) {
+            events = claim.events();
+        }
+        Failed failed = new Failed(events.get(0), true, "Declined", "card 4111", Optional.empty(), true);
+        execute("ALTER TABLE outbox_quarantine ADD CONSTRAINT no_cards CHECK (error NOT LIKE '%4111%')");
+        try {
+            assertThat(store.settle(SHARD, new Outcome(List.of(events.get(1)), List.of(failed))))
+                    .isEqualTo(1);
+        } finally {
+            execute("ALTER TABLE outbox_quarantine DROP CONSTRAINT no_cards");
+        }
+        assertThat(quarantined()).containsExactly("a1");
+        assertThat(attempts()).isEqualTo(1);
+        assertThat(lastError()).contains("refused");
+        assertThat(texts("SELECT error_kind FROM outbox_quarantine")).containsExactly("Declined");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -45,6 +46,11 @@ public final class PostgreSqlDialect implements Dialect {
     @Override
     public Optional<DatabaseError> classify(SQLException error) {
         return PostgreSqlErrors.classify(error);
+    }
+
+    @Override
+    public Set<Integer> lacking(Sql sql, Set<Integer> characters) throws SQLException {
+        return ServerEncoding.lacking(sql, characters);
     }
 
     @Override

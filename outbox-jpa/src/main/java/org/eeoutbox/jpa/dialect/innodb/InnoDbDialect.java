@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.GregorianCalendar;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,6 +56,14 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public String text(Names names, String sql) {
         return definition(names, sql.replace("CURRENT_TIMESTAMP", "UTC_TIMESTAMP(6)"));
+    }
+
+    /** The tables are utf8mb4, but a pool's {@code SET NAMES utf8} limits its connections to three bytes for a character. */
+    @Override
+    public Set<Integer> lacking(Sql sql, Set<Integer> characters) throws SQLException {
+        Set<Integer> wide = new HashSet<>(characters);
+        wide.removeIf(Character::isBmpCodePoint);
+        return wide.isEmpty() || sql.strings("SELECT @@character_set_client").contains("utf8mb4") ? Set.of() : wide;
     }
 
     @Override

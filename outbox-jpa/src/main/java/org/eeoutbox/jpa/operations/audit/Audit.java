@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.audit;
 import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Intent;
@@ -32,6 +34,7 @@ public final class Audit {
     static final int OUTCOME_VERSION = 7;
 
     private static final int MAX_ACTOR = 255;
+    private static final int MAX_ORIGIN = 255;
 
     private Audit() {}
 
@@ -123,9 +126,13 @@ public final class Audit {
     }
 
     /** The operator's name as a column can hold it. The container puts no limit on a caller's name. */
-    public static String actor(Session session) {
-        String actor = session.actor().replace('\0', '\uFFFD');
-        return actor.substring(0, Math.min(actor.length(), MAX_ACTOR));
+    public static String actor(Session session) throws SQLException {
+        return Texts.storable(session.sql(), session.actor(), MAX_ACTOR);
+    }
+
+    /** A reason or a detail as a column can hold it. */
+    public static String text(Session session, String text) throws SQLException {
+        return Texts.storable(session.sql(), text, Integer.MAX_VALUE);
     }
 
     private static void insert(
@@ -134,7 +141,16 @@ public final class Audit {
         columns.put("id", UuidCreator.getTimeOrderedEpoch());
         columns.put("actor", actor(session));
         columns.put("action", action);
-        columns.put("reason", intent.reason());
+        columns.put("reason", text(session, intent.reason()));
+        if (columns.get("detail") instanceof String detail) {
+            columns.put("detail", text(session, detail));
+        }
+        // These come from a parked event's headers, which can hold any character.
+        for (String column : List.of("origin_id", "origin_source")) {
+            if (columns.get(column) instanceof String value) {
+                columns.put(column, Texts.storable(session.sql(), value, MAX_ORIGIN));
+            }
+        }
         if (session.hasVersion(OUTCOME_VERSION)) {
             columns.put("done", done);
         }

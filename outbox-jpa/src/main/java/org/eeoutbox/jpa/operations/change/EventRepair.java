@@ -60,7 +60,7 @@ record EventRepair(Session session, Repair repair) {
             Optional<String> column = session.events().content(event.id()).flatMap(EventContent::headers);
             Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
             Map<String, String> headers = headers(event, column, stored);
-            assignments.add(Fragment.of("headers = ?", Headers.toColumn(headers)));
+            assignments.add(Fragment.of("headers = ?", Headers.toColumn(session.sql(), headers)));
             changes.add("headers " + headers.keySet());
             Set<String> removed = new TreeSet<>(stored.keySet());
             removed.removeAll(headers.keySet());

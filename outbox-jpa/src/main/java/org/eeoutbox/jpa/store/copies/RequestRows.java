@@ -43,7 +43,7 @@ public record RequestRows(Sql sql, String channel) {
                 message.type(),
                 message.version(),
                 message.contentType(),
-                Headers.toColumn(headers),
+                Headers.toColumn(sql, headers),
                 message.payload().orElse(null),
                 ReprocessRequest.FORMAT,
                 Waiting.REPLAY);

@@ -241,6 +241,12 @@ public final class JdbcOutboxStore implements OutboxStore {
             return settleLate(shard, outcome, Transitions.needsLock(outcome));
         } catch (LateSettlement.ShardChanged e) {
             return settleLate(shard, outcome, true);
+        } catch (OutboxStoreException e) {
+            // A claim whose settlement has failed comes here too, since the relay settles its events again.
+            SQLException refusal = SqlErrors.cause(e)
+                    .filter(cause -> !outcome.failed().isEmpty() && RefusedFailures.mayExplain(cause, schema.dialect()))
+                    .orElseThrow(() -> e);
+            return settleLate(shard, RefusedFailures.withoutTexts(outcome, refusal), true);
         }
     }
 

@@ -60,8 +60,8 @@ public final class DiagnosisColumns {
                 .subList(0, existing().size());
     }
 
-    private static @Nullable String storable(@Nullable String text, int length) {
-        return text == null ? null : Texts.storable(text, length);
+    private @Nullable String storable(@Nullable String text, int length) throws SQLException {
+        return text == null ? null : Texts.storable(sql, text, length);
     }
 
     /** A row that is reserved for a call still has the trace of its last failure, but not that error. */

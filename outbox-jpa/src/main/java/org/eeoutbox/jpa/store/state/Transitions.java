@@ -200,8 +200,8 @@ public final class Transitions {
         boolean running = failed.kind().equals(Failed.RUNNING);
         List<@Nullable Object> failure = new ArrayList<>(List.of(
                 row.attempts() + (failed.counts() ? 1 : 0),
-                Texts.storable(failed.kind(), MAX_KIND),
-                Texts.storable(failed.error(), MAX_ERROR)));
+                Texts.storable(sql, failed.kind(), MAX_KIND),
+                Texts.storable(sql, failed.error(), MAX_ERROR)));
         // A reservation is part of a call that may succeed, and must not cost it another statement.
         String diagnosis = running ? "" : diagnosisColumns();
         if (!running) {
