@@ -44,11 +44,22 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
      * @param reader turns a connector's message into an event
      * @param delivery is given what reads the event, which fails for an unreadable message
      * @param reportFailure shows the consumers as failing in the metrics
+     * @param paused the names of those that an operator has paused
      */
     public record Consumers(
             Function<Object, Envelope> reader,
             Function<Supplier<Envelope>, Delivery> delivery,
-            Runnable reportFailure) {}
+            Runnable reportFailure,
+            Supplier<Set<String>> paused) {
+
+        /** Consumers that are never paused. */
+        public Consumers(
+                Function<Object, Envelope> reader,
+                Function<Supplier<Envelope>, Delivery> delivery,
+                Runnable reportFailure) {
+            this(reader, delivery, reportFailure, Set::of);
+        }
+    }
 
     private final ConsumerSettings settings;
     private final Consumers consumers;
@@ -85,7 +96,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         this.assignments = assignments;
         this.settings = settings;
         this.consumers = consumers;
-        this.stalls = new Stalls(settings, scheduler.clock());
+        this.stalls = new Stalls(settings, scheduler.clock(), this::isPaused);
         this.limiter = new LogLimiter(scheduler.clock());
         this.log = new RetryLog(settings, limiter);
         this.source = scheduler.newBatchSource();
@@ -252,6 +263,15 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     boolean isStopped() {
         return stopped;
+    }
+
+    Set<String> pausedConsumers() {
+        return consumers.paused().get();
+    }
+
+    /** Whether all consumers wait for a paused one. */
+    boolean isPaused() {
+        return !settings.parks() && !pausedConsumers().isEmpty();
     }
 
     boolean isHalted() {

@@ -138,8 +138,26 @@ final class MessageTask implements Joinable, StoreGate.Task {
                 return next;
             }
             delivery.all().filter(Entry::isOfLatestRun).forEach(this::logRetry);
+        } else if (subscriber.isPaused()) {
+            subscriber.stalls().clear(this);
+        } else {
+            reportUnparked();
         }
         return Job.Next.retryAfter(action.delay().toNanos());
+    }
+
+    /** A message is postponed for a paused consumer only if it cannot be parked. A stop would wait for it in vain. */
+    private void reportUnparked() {
+        for (String consumer : subscriber.pausedConsumers()) {
+            if (delivery.entry(consumer)
+                    .action()
+                    .filter(last -> last.is(Action.Type.POSTPONE))
+                    .isPresent()) {
+                window.failed(slot);
+                subscriber.drain().giveUp();
+                subscriber.log().unparked(name(), consumer);
+            }
+        }
     }
 
     private void logRetry(Entry entry) {

@@ -48,6 +48,15 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
         }
     }
 
+    void unparked(String event, String consumer) {
+        String channel = settings.channel();
+        String cause =
+                "the consumer is paused, and the event cannot be parked, so it blocks later ones until the consumer"
+                        + " is resumed. Its headers may be too long, or the database's encoding may lack a character of its key or type.";
+        ConsumerLog.RETRYING.limited(
+                limiter, channel + " unparked", null, event, channel, named(" for", consumer), cause);
+    }
+
     void givenUp(String event, Action action, Failure failure) {
         String consequence = action.is(Action.Type.SKIP) ? "is skipped" : "is nacked";
         String where = named(" in", action.consumer().orElse(""));

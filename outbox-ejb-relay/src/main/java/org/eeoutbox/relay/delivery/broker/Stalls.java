@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
@@ -25,10 +27,13 @@ public final class Stalls {
 
     private final ConsumerSettings settings;
     private final LongSupplier clock;
+    private final BooleanSupplier paused;
     private final Map<Object, Retry> retries = new ConcurrentHashMap<>();
     private volatile @Nullable Long endedAt;
 
-    Stalls(ConsumerSettings settings, LongSupplier nanoClock) {
+    /** While the whole channel is paused, its messages wait for an operator, and none counts as failing. */
+    Stalls(ConsumerSettings settings, LongSupplier nanoClock, BooleanSupplier paused) {
+        this.paused = paused;
         this.settings = settings;
         this.clock = nanoClock;
     }
@@ -62,10 +67,14 @@ public final class Stalls {
 
     /** The time since the oldest message that is retried has first failed; empty if there is none on that channel. */
     public Optional<Duration> retryAge(String channel) {
-        return retries.values().stream()
+        return failing()
                 .filter(retry -> channel.equals(settings.channel()))
                 .map(retry -> age(retry.since()))
                 .max(Comparator.naturalOrder());
+    }
+
+    private Stream<Retry> failing() {
+        return paused.getAsBoolean() ? Stream.empty() : retries.values().stream();
     }
 
     /** A message no longer waits on this node. */
@@ -87,7 +96,7 @@ public final class Stalls {
             String reason = "The connector has stopped delivering. Fix the cause, and restart the application.";
             return Optional.of(stall(reason, null, age(ended)));
         }
-        return retries.values().stream()
+        return failing()
                 .min(Comparator.comparingLong(Retry::since))
                 .filter(oldest -> age(oldest.since()).compareTo(settings.slowAfter()) >= 0)
                 .map(oldest -> stall(describe(oldest), oldest.eventId(), age(oldest.since())))

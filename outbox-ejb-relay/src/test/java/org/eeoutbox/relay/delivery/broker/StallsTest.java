@@ -18,8 +18,8 @@ class StallsTest {
     private static final Duration SLOW = Duration.ofSeconds(5);
 
     private long now;
-    private final Stalls stalls =
-            new Stalls(TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), SLOW, 0, Optional.empty()), () -> now);
+    private final Stalls stalls = new Stalls(
+            TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), SLOW, 0, Optional.empty()), () -> now, () -> false);
 
     @Test
     void theOldestFailingEventIsNamedOnceItHasOutlastedSlowAfter() {

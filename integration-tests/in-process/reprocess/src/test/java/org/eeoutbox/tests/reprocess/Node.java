@@ -17,6 +17,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.node.Host;
@@ -111,6 +112,10 @@ final class Node implements Host, AutoCloseable {
         Deployed.eventually(() -> ticks.get() >= wanted);
     }
 
+    DeliveryEngine engine() {
+        return node.delivery().orElseThrow();
+    }
+
     boolean isPaused(String consumer) {
         return node.delivery().orElseThrow().pauses().isPaused("orders", consumer);
     }
@@ -168,7 +173,11 @@ final class Node implements Host, AutoCloseable {
 
     @Override
     public void close() {
+        stop(Duration.ofSeconds(1));
+    }
+
+    void stop(Duration grace) {
         heartbeat.shutdown();
-        node.stop(Duration.ofSeconds(1));
+        node.stop(grace);
     }
 }
