@@ -17,6 +17,7 @@ tests:
       - {series: 'outbox_consumer_paused{channel="orders", consumer="billing"}', values: '0x120'}
       - {series: 'outbox_events_captured_total{channel="orders", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '0x120'}
+      - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="billing"}', values: '0x100 1x4 0x15'}
       - {series: 'outbox_consumer_retry_age_seconds{channel="orders"}', values: '30x120'}
       - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '0x120'}
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+5x120'}
@@ -38,6 +39,7 @@ tests:
       - {eval_time: 110m, alertname: OutboxConsumerPausedForLong}
       - {eval_time: 110m, alertname: OutboxLogIsKept}
       - {eval_time: 110m, alertname: OutboxConsumerFails}
+      - {eval_time: 105m, alertname: OutboxConsumerCircuitIsOpen}
       - {eval_time: 110m, alertname: OutboxConsumerMissesEvents}
       - {eval_time: 110m, alertname: OutboxConsumerIsSlow}
       - {eval_time: 110m, alertname: OutboxConsumerIsStalled}
@@ -56,8 +58,9 @@ tests:
       - {series: 'outbox_blocked_aggregates{channel="orders", instance="a"}', values: '500x120'}
       - {series: 'outbox_publish_failures_total{channel="orders", kind="TimeoutException"}', values: '0+120x120'}
       - {series: 'outbox_events_rejected_total{reason="payload"}', values: '0+1x120'}
-      - {series: 'outbox_channel_paused{channel="orders", instance="a"}', values: '1x120'}
-      - {series: 'outbox_consumer_paused{channel="orders", consumer="billing"}', values: '1x120'}
+      - {series: 'outbox_channel_paused{channel="invoices", instance="a"}', values: '1x120'}
+      - {series: 'outbox_consumer_paused{channel="invoices", consumer="mailer"}', values: '1x120'}
+      - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="billing"}', values: '1x120'}
       - {series: 'outbox_events_captured_total{channel="payments", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_log_retained_bytes{instance="a"}', values: '0+1000000000x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x120'}
@@ -85,6 +88,7 @@ tests:
           - {labels: '{alertname="OutboxConsumerPausedForLong"}', value: 1}
           - {labels: '{alertname="OutboxLogIsKept"}', value: 1}
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerCircuitIsOpen"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsSlow"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsStalled"}', value: 1}
@@ -128,3 +132,104 @@ tests:
           - {labels: '{channel="starting"}', value: 1}
     alert_rule_test:
       - {eval_time: 140m, alertname: OutboxConsumerLostRecords}
+  - name: a pause makes no event late, until ten minutes after its end, and hides nothing elsewhere
+    interval: 1m
+    input_series:
+      - {series: 'outbox_channel_paused{channel="orders@billing", job="shop"}', values: '1x30 0x30'}
+      - {series: 'outbox_oldest_age_seconds{channel="orders@billing", job="shop"}', values: '0+60x30 1800x7 0x22'}
+      - {series: 'outbox_channel_paused{channel="orders@shipping", job="shop"}', values: '0x60'}
+      - {series: 'outbox_oldest_age_seconds{channel="orders@shipping", job="shop"}', values: '0+60x60'}
+      - {series: 'outbox_channel_paused{channel="orders", job="shop"}', values: '0x60'}
+      - {series: 'outbox_oldest_age_seconds{channel="orders", job="shop"}', values: '0+60x60'}
+      - {series: 'outbox_channel_paused{channel="invoices", job="shop"}', values: '1x30 0x30'}
+      - {series: 'outbox_oldest_age_seconds{channel="invoices", job="shop"}', values: '0+60x60'}
+      - {series: 'outbox_channel_paused{channel="mails", job="shop"}', values: '1x60'}
+      - {series: 'outbox_oldest_age_seconds{channel="mails", job="shop"}', values: '0+60x60'}
+      - {series: 'outbox_channel_paused{channel="mails", job="crm"}', values: '0x60'}
+      - {series: 'outbox_oldest_age_seconds{channel="mails", job="crm"}', values: '0+60x60'}
+    promql_expr_test:
+      - expr: count by (channel) (ALERTS{alertname="OutboxEventsAreLate", alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{channel="orders@shipping"}', value: 1}
+          - {labels: '{channel="orders"}', value: 1}
+          - {labels: '{channel="mails"}', value: 1}
+      - expr: count by (channel) (ALERTS{alertname="OutboxEventsAreLate", alertstate="firing"})
+        eval_time: 36m
+        exp_samples:
+          - {labels: '{channel="orders@shipping"}', value: 1}
+          - {labels: '{channel="orders"}', value: 1}
+          - {labels: '{channel="mails"}', value: 1}
+      - expr: count by (channel) (ALERTS{alertname="OutboxEventsAreLate", alertstate="firing"})
+        eval_time: 45m
+        exp_samples:
+          - {labels: '{channel="orders@shipping"}', value: 1}
+          - {labels: '{channel="orders"}', value: 1}
+          - {labels: '{channel="mails"}', value: 1}
+          - {labels: '{channel="invoices"}', value: 1}
+  - name: a channel that a pause has disconnected raises no alert, unlike one that should receive meanwhile
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_receiving{channel="queue", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="queue", consumer="billing", job="shop", instance="shop-1"}', values: '1x20'}
+      - {series: 'outbox_consumer_paused{channel="queue", consumer="shipping", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_receiving{channel="own-loopback", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="own", consumer="billing", job="shop", instance="shop-1"}', values: '1x20'}
+      - {series: 'outbox_breaker_open{channel="own", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_receiving{channel="resumed", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="resumed", consumer="billing", job="shop", instance="shop-1"}', values: '1x10 0x10'}
+      - {series: 'outbox_consumer_receiving{channel="parks", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="parks", consumer="billing", job="shop", instance="shop-1"}', values: '1x20'}
+      - {series: 'outbox_breaker_open{channel="parks@billing", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_breaker_open{channel="parks@shipping", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_receiving{channel="parks-own-loopback", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="parks-own", consumer="billing", job="shop", instance="shop-1"}', values: '1x20'}
+      - {series: 'outbox_breaker_open{channel="parks-own@billing", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_receiving{channel="shared", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="shared", consumer="billing", job="shop", instance="shop-1"}', values: '1x20'}
+      - {series: 'outbox_consumer_receiving{channel="shared", job="crm", instance="crm-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_receiving{channel="other", job="shop", instance="shop-1"}', values: '0x20'}
+      - {series: 'outbox_consumer_paused{channel="other", consumer="billing", job="shop", instance="shop-1"}', values: '0x20'}
+    promql_expr_test:
+      - expr: count by (channel) (ALERTS{alertname="OutboxConsumerIsNotReceiving", alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{channel="parks"}', value: 1}
+          - {labels: '{channel="parks-own-loopback"}', value: 1}
+          - {labels: '{channel="shared"}', value: 1}
+          - {labels: '{channel="other"}', value: 1}
+      - expr: count by (channel) (ALERTS{alertname="OutboxConsumerIsNotReceiving", alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{channel="parks"}', value: 1}
+          - {labels: '{channel="parks-own-loopback"}', value: 1}
+          - {labels: '{channel="shared"}', value: 1}
+          - {labels: '{channel="other"}', value: 1}
+          - {labels: '{channel="resumed"}', value: 1}
+  - name: the failures from before a pause raise no alert, unlike those of a consumer that is still called
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x20'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="billing"}', values: '1x20'}
+      - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="billing"}', values: '1x20'}
+      - {series: 'outbox_consumer_failing{consumer="shipping"}', values: '1x20'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="shipping"}', values: '0x20'}
+      - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="shipping"}', values: '1x20'}
+      - {series: 'outbox_consumer_failing{consumer="mailer"}', values: '1x20'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="mailer"}', values: '1x20'}
+      - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="mailer"}', values: '1x20'}
+      - {series: 'outbox_consumer_paused{channel="invoices", consumer="mailer"}', values: '0x20'}
+      - {series: 'outbox_consumer_circuit_open{channel="invoices", consumer="mailer"}', values: '1x20'}
+      - {series: 'outbox_consumer_failing{consumer="listener"}', values: '1x20'}
+    promql_expr_test:
+      - expr: count by (consumer) (ALERTS{alertname="OutboxConsumerFails", alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{consumer="shipping"}', value: 1}
+          - {labels: '{consumer="mailer"}', value: 1}
+          - {labels: '{consumer="listener"}', value: 1}
+      - expr: count by (channel, consumer) (ALERTS{alertname="OutboxConsumerCircuitIsOpen", alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{channel="orders", consumer="shipping"}', value: 1}
+          - {labels: '{channel="invoices", consumer="mailer"}', value: 1}

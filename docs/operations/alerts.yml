@@ -2,8 +2,9 @@
 groups:
   - name: ee-outbox
     rules:
+      # Events that wait for a pause are not late, and get ten minutes to drain after it.
       - alert: OutboxEventsAreLate
-        expr: max by (channel) (outbox_oldest_age_seconds) > 300
+        expr: max by (channel) (outbox_oldest_age_seconds unless max_over_time(outbox_channel_paused[10m]) > 0) > 300
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -87,13 +88,21 @@ groups:
         annotations:
           summary: "PostgreSQL retains {{ $value | humanize1024 }}B of WAL for the outbox replication slot."
           runbook_url: "docs/operations/runbook.md#lost-replication-slot"
+      # A consumer that is paused on all its channels keeps the outcome of its last call.
       - alert: OutboxConsumerFails
-        expr: max by (consumer) (outbox_consumer_failing) > 0
+        expr: max by (consumer) (outbox_consumer_failing unless min without (channel) (outbox_consumer_paused) > 0) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.consumer }} fails or hangs; its connector may have stopped."
           runbook_url: "docs/operations/runbook.md#application-errors"
+      - alert: OutboxConsumerCircuitIsOpen
+        expr: max by (channel, consumer) (outbox_consumer_circuit_open unless outbox_consumer_paused > 0) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The circuit breaker of {{ $labels.consumer }} on {{ $labels.channel }} has been open for five minutes; its events wait."
+          runbook_url: "docs/operations/runbook.md#a-consumers-service-is-down"
       - alert: OutboxConsumerMissesEvents
         expr: sum by (consumer) (increase(outbox_inbox_deliveries{kind=~"gap|inversion"}[10m])) > 0
         labels: {severity: warning}
@@ -122,8 +131,17 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} processes the events of {{ $labels.channel }} more than five minutes late."
           runbook_url: "docs/operations/runbook.md#slow-or-hanging-consumer"
+      # A pause disconnects a JMS or RabbitMQ channel, unless that parks. The application's relays then publish a channel
+      # such as orders@billing. The label "consumed" is "orders" for both of these and for orders-loopback.
       - alert: OutboxConsumerIsNotReceiving
-        expr: min by (channel) (outbox_consumer_receiving) == 0
+        expr: >
+          min by (channel) (
+            label_replace(outbox_consumer_receiving, "consumed", "$1", "channel", "(.+?)(-loopback)?")
+            unless on (job, instance, consumed) (
+              label_replace(outbox_consumer_paused > 0, "consumed", "$1", "channel", "(.+?)(-loopback)?")
+              unless on (job, consumed) label_replace(outbox_breaker_open, "consumed", "$1", "channel", "(.+?)(-loopback)?@[^@]+")
+            )
+          ) == 0
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -152,6 +152,34 @@ class RunbookIT {
         statusShowsNothingUnpublished();
     }
 
+    /** PauseContract has a pause with real consumers. */
+    @Test
+    @DisplayName("A consumer's service is down")
+    void aConsumerIsPausedAndGetsItsQuarantinedEventsAfterwards() throws SQLException {
+        shop.maxBytes = 1;
+        UUID failed = shop.fire("1", "{}");
+        shop.drain();
+        database.sql("UPDATE outbox_quarantine SET failed_consumer = 'billing';"
+                + " INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
+                + " VALUES ('orders', 'billing', TRUE, FALSE, now())");
+        String paused = "SELECT consumer FROM outbox_subscription WHERE paused_since IS NOT NULL";
+
+        assertThat(run("status")).contains("Quarantined events: 1");
+        run("pause");
+        assertThat(database.sql(paused)).containsExactly("billing");
+        shop.maxBytes = 100;
+        run("resume");
+        assertThat(database.sql(paused)).isEmpty();
+        run("republish");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(failed);
+        next("outbox.consumer.orders.on-failure=park");
+        next("outbox.consumer.orders.timeout=");
+        next("outbox.consumer.orders@billing.circuit-breaker=true");
+        statusShowsNothingUnpublished();
+    }
+
     @Test
     @DisplayName("A consumer keeps asking to wait")
     void aReleaseEndsARequestedWait() throws SQLException {
