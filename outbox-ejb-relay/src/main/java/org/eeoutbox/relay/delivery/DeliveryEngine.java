@@ -260,7 +260,14 @@ public final class DeliveryEngine {
             Function<Message<?>, @Nullable Assignment> assignments) {
         ChannelDeliveries events = requireNonNull(deliveries.get(channel));
         ConsumerChannel own = events.channel();
-        var consumers = new ChannelSubscriber.Consumers(own::read, arrivals(events), own::reportFailure);
+        var consumers = new ChannelSubscriber.Consumers(
+                own::read,
+                arrivals(events),
+                own::reportFailure,
+                () -> events.recipients().stream()
+                        .filter(Recipient::isPaused)
+                        .map(Recipient::name)
+                        .collect(Collectors.toSet()));
         var subscriber =
                 new ChannelSubscriber(own.settings(), requireNonNull(schedulers.get(channel)), consumers, assignments);
         subscribers.add(subscriber);

@@ -55,7 +55,9 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         Subscription own = found.get().subscription();
         String state = "The consumer '" + consumer + "' of the channel '" + channel + "' is "
                 + (paused ? "paused" : "not paused");
-        if (!(paused ? table.pause(own, Audit.actor(session), intent.reason()) : table.resume(own))) {
+        if (!(paused
+                ? table.pause(own, Audit.actor(session), Audit.text(session, intent.reason()))
+                : table.resume(own))) {
             return new Outcome(false, state + "; nothing changed.");
         }
         List<Row> others = all.stream()
