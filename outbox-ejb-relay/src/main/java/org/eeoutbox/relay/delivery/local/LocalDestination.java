@@ -149,7 +149,8 @@ public final class LocalDestination implements Destination {
 
     @Override
     public boolean isBackedUp() {
-        return shared.source().hasDeferredJobs();
+        boolean ofCopies = !shared.consumers().batches();
+        return shared.source().hasDeferredJobs() || (ofCopies && shared.scheduler().hasCallsApart());
     }
 
     @Override

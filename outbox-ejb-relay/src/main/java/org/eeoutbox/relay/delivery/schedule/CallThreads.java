@@ -27,7 +27,7 @@ public final class CallThreads {
     private int slow;
 
     /** Those of the slow calls that take no spare thread. The {@link CallLimit} bounds them. */
-    private int apart;
+    private volatile int apart;
 
     private volatile int usable;
 
@@ -69,6 +69,12 @@ public final class CallThreads {
         usable = wanted() - slow;
     }
 
+    /** Needs no lock. */
+    boolean hasCallsApart() {
+        return apart > 0;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only under the lock.
     void addApart(int change) {
         apart += change;
         usable = wanted() - slow;

@@ -22,15 +22,24 @@ public final class PoolMeter {
 
     private static final long THREAD_START_MILLIS = 5_000;
 
-    private enum Step {
-        ASKED,
-        GOT,
-        FAILED
+    /** One count. No thread asks before all have started, so that a busy machine does not keep connections taken for longer. */
+    private static final class Requests {
+        final CountDownLatch started;
+        final CountDownLatch ended;
+        final CountDownLatch release = new CountDownLatch(1);
+
+        /** For each request, whether it has got a connection. */
+        final BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
+
+        Requests(int wanted) {
+            started = new CountDownLatch(wanted);
+            ended = new CountDownLatch(wanted);
+        }
     }
 
     private final Consumer<Runnable> pool;
     private final ThreadFactory threads;
-    private CountDownLatch ended = new CountDownLatch(0);
+    private Requests last = new Requests(0);
 
     /** The pool runs an action while it holds a connection, and throws if it gets none. */
     public PoolMeter(Consumer<Runnable> pool, ThreadFactory threads) {
@@ -40,66 +49,67 @@ public final class PoolMeter {
 
     /** How many of the wanted connections are free. A database that refuses them all has no pool to protect, so all count then. */
     int count(int wanted) {
-        CountDownLatch release = new CountDownLatch(1);
         try {
             // Requests of the last count may still be waiting for the pool.
-            return ended.await(GAP_MILLIS, MILLISECONDS) ? await(request(wanted, release), wanted) : 0;
+            if (!last.ended.await(GAP_MILLIS, MILLISECONDS)) {
+                return 0;
+            }
+            last = start(wanted);
+            return last.started.await(THREAD_START_MILLIS, MILLISECONDS) ? answers(last, wanted) : 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 0;
         } finally {
-            release.countDown();
+            last.release.countDown();
         }
     }
 
-    private BlockingQueue<Step> request(int wanted, CountDownLatch release) {
-        BlockingQueue<Step> steps = new LinkedBlockingQueue<>();
-        CountDownLatch requests = new CountDownLatch(wanted);
-        ended = requests;
+    private Requests start(int wanted) {
+        Requests requests = new Requests(wanted);
         for (int i = 0; i < wanted; i++) {
             try {
-                threads.newThread(() -> hold(steps, release, requests)).start();
+                threads.newThread(() -> hold(requests)).start();
             } catch (RuntimeException | OutOfMemoryError e) {
-                steps.add(Step.ASKED);
-                steps.add(Step.FAILED);
-                requests.countDown();
+                requests.started.countDown();
+                requests.answers.add(false);
+                requests.ended.countDown();
             }
         }
-        return steps;
+        return requests;
     }
 
-    private void hold(BlockingQueue<Step> steps, CountDownLatch release, CountDownLatch requests) {
+    private void hold(Requests requests) {
         try {
-            steps.add(Step.ASKED);
+            requests.started.countDown();
+            await(requests.started);
             pool.accept(() -> {
-                steps.add(Step.GOT);
-                try {
-                    release.await();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
+                requests.answers.add(true);
+                await(requests.release);
             });
         } catch (RuntimeException | LinkageError e) {
-            steps.add(Step.FAILED);
+            requests.answers.add(false);
         } finally {
-            requests.countDown();
+            requests.ended.countDown();
         }
     }
 
-    private static int await(BlockingQueue<Step> steps, int wanted) throws InterruptedException {
-        int asked = 0;
+    /** A stopping server may never run one of the threads, so the others do not wait for ever. */
+    private static void await(CountDownLatch latch) {
+        try {
+            var unused = latch.await(THREAD_START_MILLIS, MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static int answers(Requests requests, int wanted) throws InterruptedException {
         int got = 0;
-        int failed = 0;
-        while (got + failed < wanted) {
-            Step step = steps.poll(asked < wanted ? THREAD_START_MILLIS : GAP_MILLIS, MILLISECONDS);
-            if (step == null) {
+        for (int i = 0; i < wanted; i++) {
+            Boolean connected = requests.answers.poll(GAP_MILLIS, MILLISECONDS);
+            if (connected == null) {
                 return got;
             }
-            switch (step) {
-                case ASKED -> asked++;
-                case GOT -> got++;
-                case FAILED -> failed++;
-            }
+            got += connected ? 1 : 0;
         }
         return got == 0 ? wanted : got;
     }

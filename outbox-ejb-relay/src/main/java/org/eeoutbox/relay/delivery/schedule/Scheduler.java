@@ -200,6 +200,11 @@ public final class Scheduler {
         return describe(run -> run.has(job)).stream().findFirst();
     }
 
+    /** Whether a consumer's trouble has made some calls leave the channel's threads. */
+    public boolean hasCallsApart() {
+        return threads.hasCallsApart();
+    }
+
     /** Whether the job waits until its consumer can take a call. */
     public boolean isDeferred(Job job) {
         return read(() -> job.deferredUntil != null);
