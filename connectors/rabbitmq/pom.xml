@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.rabbitmq</automatic.module.name>
     <it.smoke>
       RabbitConnectorIT#aMissingExchange*+aMessageThatTheClientRefuses*+aBlockedConnection*,
-      RabbitConnectorIT#aNack*+aHeldSuccessor*+aLateAck*+aMessageThatKeepsFailing*+aSecondNode*,
+      RabbitConnectorIT#aNack*+aHeldSuccessor*+aLateAck*+aMessageThatKeeps*+aSecondNode*,
       RabbitConnectorIT#aConsumerGetsWhatWasPublished*+aStreamIsRefused*+aDeletedExchange*+reject*,
       RabbitContractIT#anUnroutableEvent*+oversizedEventsCostOthers*
     </it.smoke>

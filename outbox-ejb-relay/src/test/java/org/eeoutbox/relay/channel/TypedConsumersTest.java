@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
@@ -48,6 +49,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.delivery.TestLog;
+import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +119,20 @@ class TypedConsumersTest {
         }
     }
 
+    static class PojoAndBytes extends Pojo {
+        @Incoming("in")
+        void bytes(byte[] bytes) {
+            RECEIVED.add(new String(bytes, UTF_8));
+        }
+    }
+
+    public static class Length implements Deserializer<Plain> {
+        @Override
+        public Plain deserialize(String topic, byte[] value) {
+            return new Plain(value.length);
+        }
+    }
+
     static class Converting implements MessageConverter {
         @Override
         public boolean canConvert(Message<?> message, Type target) {
@@ -183,6 +199,13 @@ class TypedConsumersTest {
         @Override
         @Incoming("in")
         @Idempotent("shipping")
+        void on(Plain event) {}
+    }
+
+    /** Up to release 5, its consumer had the name of this class. */
+    static class Overriding extends IdempotentPojo {
+        @Override
+        @Incoming("in")
         void on(Plain event) {}
     }
 
@@ -375,6 +398,39 @@ class TypedConsumersTest {
         assertThat(registry.channelNames()).containsExactly("outbox");
         await().untilAsserted(() -> assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(7), new Plain(1)));
         assertThat(SUBSCRIBED.get("in").getPropertyNames()).doesNotContain("group.id");
+    }
+
+    @Test
+    void aChannelsDeserializerServesEveryMethodThatDoesNotAskForBytes() {
+        ConsumerRegistry registry = start(
+                List.of(Raw.class, OwnSource.class, PojoAndBytes.class),
+                IN + "connector",
+                "outbox-keeping-kafka",
+                IN + "value.deserializer",
+                Length.class.getName());
+        EventMetadata metadata = ParkedCopy.metadata(Map.of("outbox.topic", "in", "ce.id", "1"));
+
+        assertThat(new ManualDelivery(registry, () -> null, false)
+                        .received("in", new Envelope(metadata, "abc".getBytes(UTF_8))))
+                .isEmpty();
+
+        assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(3), "abc");
+    }
+
+    @Test
+    void aConsumersChannelGetsTheSettingsOfItsFormerName() {
+        start(
+                List.of(Raw.class, OwnSource.class, Overriding.class),
+                IN + "connector",
+                "outbox-keeping-kafka",
+                "outbox.consumer.in.on-failure",
+                "park",
+                "outbox.channel.in@Overriding.max-rate",
+                "9000");
+
+        RelaySettings settings =
+                container.select(ChannelExtension.class).get().settings().orElseThrow();
+        assertThat(settings.relay().policies()).extractingByKey("in@billing").returns(9000, each -> (int) each.maxRate());
     }
 
     @Test

@@ -66,7 +66,7 @@ abstract class RelayFixture {
         listeners.add(events);
         Relay relay = new Relay(
                 store,
-                Destinations.all(publisher),
+                destinations(publisher),
                 channels,
                 config,
                 new RelayRuntime(
@@ -79,6 +79,10 @@ abstract class RelayFixture {
                                 new AdaptiveThrottle(() -> System.nanoTime() + ahead.get()), () -> poolExhausted)));
         relays.add(relay);
         return relay;
+    }
+
+    Destinations destinations(BrokerDestination publisher) {
+        return Destinations.all(publisher);
     }
 
     Relay started(BrokerDestination publisher, RelayConfig config, RelayListener... more) {

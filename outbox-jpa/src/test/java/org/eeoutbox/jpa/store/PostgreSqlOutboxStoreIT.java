@@ -376,6 +376,33 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
                 .untilAsserted(() -> assertThat(server(writers)).isNotEqualTo(before));
     }
 
+    /** Without the timeout, a node that freezes during a late settlement would keep its row locks for ever. */
+    @Test
+    void lateAcksAndReservationsUseTheIndexesAndLimitTheirIdleTime() throws SQLException {
+        insert("orders", 3, "a", 1, "a1");
+        insert("orders", 3, "b", 1, "b1");
+        List<OutboxStore.Claimed> events;
+        try (Claim claim = store().claim(SHARD, LIMITS).orElseThrow()) {
+            events = claim.events();
+        }
+        SentStatements sent = new SentStatements();
+        OutboxStore late = new JdbcOutboxStore(sent.through(ofRelay()), schema(), 8, true);
+        late.open(Set.of("orders"));
+        sent.take();
+
+        assertThat(late.settle(SHARD, Outcome.published(events.subList(0, 1)))).isOne();
+        assertThat(sent.take()).anySatisfy(PostgreSqlOutboxStoreIT::assertPreparesASettlement);
+
+        Optional<Duration> lease = Optional.of(Duration.ofMinutes(1));
+        assertThat(late.reserve(SHARD, List.of(new Failed(events.get(1), false, Failed.RUNNING, "", lease, true))))
+                .hasSize(1);
+        assertThat(sent.take()).anySatisfy(PostgreSqlOutboxStoreIT::assertPreparesASettlement);
+    }
+
+    private static void assertPreparesASettlement(String statement) {
+        assertThat(statement).contains("'enable_seqscan', 'off'", "'idle_in_transaction_session_timeout'");
+    }
+
     private String server(String writers) {
         return texts(writers).get(0).split(" ")[0];
     }
