@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.eeoutbox.lab.ArtemisBroker;
@@ -88,6 +90,23 @@ class ReceiverIT {
         closing.join();
 
         assertThat(remaining()).containsExactly("a3");
+    }
+
+    /** The connector closes only when the whole application has stopped, which may take long. */
+    @Test
+    void aStoppingSubscriberLeavesItsGroupsToOthersAfterItsLastCommit() throws Exception {
+        send("a1", "a2");
+        subscribe(Map.of());
+        ReceivedMessage running = take("a1").get(0);
+
+        CompletableFuture<?> drained = running.transaction().drainForStop().toCompletableFuture();
+        running.ack();
+        drained.get(1, TimeUnit.MINUTES);
+
+        run(context -> assertThat(context.createConsumer(context.createQueue(queue))
+                        .receiveBody(String.class, Duration.ofMinutes(1).toMillis()))
+                .isEqualTo("a2"));
+        assertThat(received).isEmpty();
     }
 
     @Test

@@ -50,6 +50,7 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -430,7 +431,9 @@ class TypedConsumersTest {
 
         RelaySettings settings =
                 container.select(ChannelExtension.class).get().settings().orElseThrow();
-        assertThat(settings.relay().policies()).extractingByKey("in@billing").returns(9000, each -> (int) each.maxRate());
+        assertThat(settings.relay().policies())
+                .extractingByKey("in@billing")
+                .returns(9000, RelayConfig.Policy::maxRate);
     }
 
     @Test

@@ -11,6 +11,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Singleton;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.node.Host;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
 
 /** A node connects its relay, its store and its commits to the server's metrics. */
 class NodeMetricsTest implements Host {
@@ -55,6 +60,26 @@ class NodeMetricsTest implements Host {
         }
     }
 
+    static class Mailer {
+        @Incoming("orders")
+        void on(String event) {}
+
+        @Produces
+        @Channel("orders-loopback")
+        static Publisher<Message<Object>> noMessages() {
+            return subscriber -> {};
+        }
+
+        /** No consumer is called. */
+        @Produces
+        static ConsumerSupport unused() {
+            return (ConsumerSupport) Proxy.newProxyInstance(
+                    ConsumerSupport.class.getClassLoader(),
+                    new Class<?>[] {ConsumerSupport.class},
+                    (proxy, method, arguments) -> false);
+        }
+    }
+
     private record Commit(Set<ShardId> shards, List<Captured> events) implements CapturedEvents {}
 
     @Override
@@ -67,6 +92,19 @@ class NodeMetricsTest implements Host {
         return Destinations.all(Broker.confirming());
     }
 
+    @Override
+    public boolean hasIncomingConnectors() {
+        return false;
+    }
+
+    private static SeContainer deploy(Class<?>... beans) {
+        return SeContainerInitializer.newInstance()
+                .disableDiscovery()
+                .addExtensions(ChannelExtension.withoutConnectors())
+                .addBeanClasses(beans)
+                .initialize();
+    }
+
     @BeforeEach
     void configure() {
         releaseConfig();
@@ -76,6 +114,7 @@ class NodeMetricsTest implements Host {
                 Map.entry(channel + "connector", "smallrye-kafka"),
                 Map.entry(channel + "bootstrap.servers", "unused.invalid:9092"),
                 Map.entry(channel + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer"),
+                Map.entry("mp.messaging.incoming.orders-loopback.connector", "smallrye-kafka"),
                 Map.entry(channel + "acks", "all"),
                 Map.entry(channel + "max-inflight-messages", "10000"));
         ConfigProviderResolver.instance()
@@ -91,11 +130,7 @@ class NodeMetricsTest implements Host {
 
     @Test
     void anEventIsCountedFromItsCommitToItsAck() {
-        try (SeContainer container = SeContainerInitializer.newInstance()
-                .disableDiscovery()
-                .addExtensions(ChannelExtension.withoutConnectors())
-                .addBeanClasses(Server.class)
-                .initialize()) {
+        try (SeContainer container = deploy(Server.class)) {
             MeterRegistry meters = container.select(MeterRegistry.class).get();
             InMemoryStore store = container.select(InMemoryStore.class).get();
             Node node = Node.start(container.select(ChannelExtension.class).get(), container, this);
@@ -111,8 +146,10 @@ class NodeMetricsTest implements Host {
                     return store.isEmpty();
                 });
 
-                assertThat(meters.get("outbox.events.captured").counter().count()).isOne();
-                assertThat(meters.get("outbox.events.published").counter().count()).isOne();
+                assertThat(meters.get("outbox.events.captured").counter().count())
+                        .isOne();
+                assertThat(meters.get("outbox.events.published").counter().count())
+                        .isOne();
                 assertThat(meters.get("outbox.commit.to.ack").timer().count()).isOne();
                 assertThat(meters.get("outbox.backlog").gauges()).hasSize(1);
                 assertThat(meters.get("outbox.breaker.open").gauge().value()).isZero();
@@ -122,6 +159,27 @@ class NodeMetricsTest implements Host {
                 node.stop(Duration.ZERO);
             }
             assertThat(meters.getMeters()).isEmpty();
+        }
+    }
+
+    @Test
+    void aConsumerWithoutAnInboxHasItsGaugesFromTheStart() {
+        try (SeContainer container = deploy(Server.class, Mailer.class)) {
+            MeterRegistry meters = container.select(MeterRegistry.class).get();
+            Node node = Node.start(container.select(ChannelExtension.class).get(), container, this);
+            try {
+                for (String name : List.of("outbox.consumer.failing", "outbox.consumer.paused")) {
+                    assertThat(meters.get(name)
+                                    .tag("consumer", "Mailer")
+                                    .gauge()
+                                    .value())
+                            .isZero();
+                }
+                assertThat(meters.get("outbox.consumer.retry.age").gauge().value())
+                        .isZero();
+            } finally {
+                node.stop(Duration.ZERO);
+            }
         }
     }
 }

@@ -248,6 +248,19 @@ class JohnzonTest {
                 Stream.of(own.split(File.pathSeparator)).map(Path::of));
     }
 
+    /** Shares nothing of the test's class path but the agent of {@code bin/mutate}, which then reaches these applications. */
+    private static final class MutateAgentOnly extends ClassLoader {
+
+        MutateAgentOnly() {
+            super(getPlatformClassLoader());
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            return name.startsWith("eeoutbox.mutate.") ? getSystemClassLoader().loadClass(name) : super.findClass(name);
+        }
+    }
+
     private record Application(URLClassLoader loader, BinaryOperator<String> outbox) {
 
         @SuppressWarnings("unchecked")
@@ -258,7 +271,7 @@ class JohnzonTest {
                     urls.add(entry.toUri().toURL());
                 }
             }
-            URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+            URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), new MutateAgentOnly());
             Class<?> type = loader.loadClass(JohnzonApplication.class.getName());
             return new Application(loader, (BinaryOperator<String>)
                     in(loader, () -> type.getConstructor().newInstance()));

@@ -60,6 +60,9 @@ class IdempotentMethodTest {
 
         @Idempotent("c")
         void jms(jakarta.jms.Message message);
+
+        @Idempotent("c")
+        void untyped(Object body, Map<String, String> headers);
     }
 
     /** Methods that cannot. */
@@ -176,6 +179,26 @@ class IdempotentMethodTest {
                 .hasMessageContaining("byText");
         assertThatThrownBy(() -> event("record", new Object[] {new ConsumerRecord<>("orders", 0, 0, "key", "value")}))
                 .isInstanceOf(OutboxMessageException.class);
+    }
+
+    @Test
+    void aParameterThatIsNotDeclaredAsHeadersNeverSuppliesThem() {
+        Object[] arguments = {Map.of("ce_id", "body"), Map.of("ce_id", "7")};
+
+        assertThat(event("untyped", arguments).id()).isEqualTo("7");
+        assertThat(of(Served.class, "untyped").metadata(arguments, Served.class.getClassLoader()))
+                .flatMap(event -> event.attribute("id"))
+                .contains("7");
+    }
+
+    /** A faulty method with an event id must fail the deployment, since it would otherwise run without the inbox. */
+    @ParameterizedTest
+    @CsvSource({"number, true", "text, true", "payload, false"})
+    void aRefusedMethodPassesForAHelperOnlyIfItHasNoEventId(String name, boolean consumer) {
+        assertThat(Arrays.stream(Refused.class.getDeclaredMethods()))
+                .filteredOn(method -> method.getName().equals(name))
+                .map(method -> IdempotentMethod.suitsTheInbox(ConsumerSignature.of(Refused.class, method)))
+                .containsExactly(consumer);
     }
 
     @Test

@@ -301,6 +301,22 @@ abstract class AggregateViewContract {
         assertThat(summaries()).containsExactly("UNKNOWN");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, its", "false, all that channel's"})
+    void onlyThePausesOfTheAggregatesOwnConsumersAreNoted(boolean parks, String whose) throws SQLException {
+        park(BILLING, fire("42"), 1);
+        update(
+                "INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at, paused_since) VALUES"
+                        + " ('orders-in', 'billing', FALSE, ?, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP),"
+                        + " ('invoices', 'mailer', TRUE, TRUE, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)",
+                parks);
+
+        assertThat(inspection.aggregate(ORDER, 10).notes())
+                .filteredOn(note -> note.contains("paused"))
+                .containsExactly(
+                        "The consumer 'billing' of the channel 'orders-in' is paused, so " + whose + " events wait.");
+    }
+
     @Test
     void aLongHistoryIsCutWithoutMistakingItsCopiesForReceivedEvents() {
         UUID old = fire("42");

@@ -47,7 +47,8 @@ class ConsumerActionsTest {
         assertThat(pause("billing").done()).isTrue();
         assertThat(paused()).containsExactly("orders billing olga test");
         assertThat(pause("billing"))
-                .isEqualTo(new Outcome(false, "The consumer 'billing' of the channel 'orders' is paused; nothing changed."));
+                .isEqualTo(new Outcome(
+                        false, "The consumer 'billing' of the channel 'orders' is paused; nothing changed."));
 
         operations.pauseConsumer("invoices", "billing", WHY);
         assertThat(resume("billing").done()).isTrue();

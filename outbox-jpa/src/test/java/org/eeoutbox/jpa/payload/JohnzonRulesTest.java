@@ -124,10 +124,13 @@ class JohnzonRulesTest {
         PropertyVisibilityStrategy visibility = new JohnzonRules.WithAnnotatedFields(new PublicMembers());
 
         assertThat(visibility.isVisible(Basket.class.getDeclaredField("lines"))).isTrue();
-        assertThat(visibility.isVisible(Basket.class.getDeclaredField("hidden"))).isFalse();
+        assertThat(visibility.isVisible(Basket.class.getDeclaredField("hidden")))
+                .isFalse();
         assertThat(visibility.isVisible(Shown.class.getDeclaredField("shown"))).isTrue();
         assertThat(visibility.isVisible(Shown.class.getDeclaredField("hidden"))).isFalse();
-        assertThat(visibility.isVisible(Object.class.getDeclaredMethod("toString"))).isTrue();
-        assertThat(visibility.isVisible(Object.class.getDeclaredMethod("clone"))).isFalse();
+        assertThat(visibility.isVisible(Object.class.getDeclaredMethod("toString")))
+                .isTrue();
+        assertThat(visibility.isVisible(Object.class.getDeclaredMethod("clone")))
+                .isFalse();
     }
 }

@@ -64,6 +64,24 @@ class AckWindowTest {
     }
 
     @Test
+    void aFailureCountsDuringItsRetryAndUntilItsMessageIsFinished() {
+        Slot first = window.add("p", 0);
+        Slot second = window.add("p", 0);
+        window.add("q", 0);
+        assertThat(window.hasFailures()).isFalse();
+
+        window.failed(second);
+        assertThat(window.hasFailures()).isTrue();
+        window.start(second);
+        assertThat(window.hasFailures()).isTrue();
+
+        ack(second, "second");
+        assertThat(window.hasFailures()).as("while its ack waits for the first").isFalse();
+        ack(first, "first");
+        assertThat(steps).containsSubsequence("first", "second");
+    }
+
+    @Test
     void laterAcksWaitForANackAndThenReportTheRoom() {
         CompletableFuture<Void> nacked = new CompletableFuture<>();
         respond(window.add("p", 0), "nack1", nacked);

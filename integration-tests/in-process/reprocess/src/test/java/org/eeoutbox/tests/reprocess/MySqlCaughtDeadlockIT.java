@@ -121,9 +121,12 @@ class MySqlCaughtDeadlockIT {
 
     private static void deliverThreeEvents(Class<?> consumer, BatchEndingsContract.Action meanwhile) throws Exception {
         Map<String, String> config = Map.of(
-                "outbox.source", Node.SOURCE,
-                "outbox.shards", Integer.toString(Node.SHARDS),
-                "outbox.attempts.min-delay", "2ms");
+                "outbox.source",
+                Node.SOURCE,
+                "outbox.shards",
+                Integer.toString(Node.SHARDS),
+                "outbox.attempts.min-delay",
+                "2ms");
         List<Placed> events =
                 IntStream.rangeClosed(1, 3).mapToObj(n -> new Placed("42", n)).toList();
         try (Application application =
@@ -135,8 +138,9 @@ class MySqlCaughtDeadlockIT {
             });
             node.startHeartbeats();
             meanwhile.run();
-            eventually(() -> database.strings("SELECT channel FROM outbox_event UNION SELECT channel FROM outbox_waiting")
-                    .isEmpty());
+            eventually(
+                    () -> database.strings("SELECT channel FROM outbox_event UNION SELECT channel FROM outbox_waiting")
+                            .isEmpty());
         }
     }
 

@@ -1,0 +1,133 @@
+package org.eeoutbox.relay.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.relay.delivery.route.Tables;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** When a node reads the pauses and reports its consumers, with one heartbeat a second. */
+class PausesTest {
+
+    private final List<Integer> reads = new ArrayList<>();
+    private final List<Integer> reports = new ArrayList<>();
+    private final Pauses pauses =
+            new Pauses(List.of(), new Tables("default", this::parking, () -> !this.down, () -> true), waiting -> {});
+    private Optional<Set<String>> paused = Optional.of(Set.of());
+    private boolean down;
+    private boolean readOnly;
+    private int second;
+
+    private Parking parking() {
+        return (Parking) Proxy.newProxyInstance(
+                Parking.class.getClassLoader(),
+                new Class<?>[] {Parking.class},
+                (proxy, method, arguments) -> method.getName().equals("paused") ? read() : report());
+    }
+
+    private Object read() {
+        reads.add(second);
+        if (down) {
+            throw new OutboxStoreException("Connection refused.");
+        }
+        return paused;
+    }
+
+    private @Nullable Object report() {
+        reports.add(second);
+        if (readOnly) {
+            throw new OutboxStoreException("The database is read-only.");
+        }
+        return null;
+    }
+
+    private void beatUntil(int end) {
+        for (; second < end; second++) {
+            pauses.refresh(Duration.ofDays(1).plusSeconds(second).toNanos());
+        }
+    }
+
+    @Test
+    void everyHeartbeatReadsAndOneInTenMinutesReports() {
+        beatUntil(1201);
+
+        assertThat(reads).hasSize(1201);
+        assertThat(reports).containsExactly(0, 600, 1200);
+    }
+
+    @Test
+    void aPauseOnAnotherApplicationsChannelChangesNothing() {
+        paused = Optional.of(Set.of("invoices@mailer"));
+        beatUntil(11);
+
+        assertThat(pauses.waitingChannels()).isEmpty();
+        assertThat(reports).containsExactly(0);
+    }
+
+    @Test
+    void duringAnOutageTheReadsBackOffAndNothingIsReported() {
+        down = true;
+        beatUntil(73);
+        assertThat(reads).containsExactly(0, 1, 2, 4, 8, 16, 32, 52, 72);
+        assertThat(reports).isEmpty();
+
+        down = false;
+        reads.clear();
+        beatUntil(95);
+        assertThat(reads).containsExactly(92, 93, 94);
+        assertThat(reports).containsExactly(92);
+    }
+
+    @Test
+    void theRelaysFirstPollAfterAnOutageReadsAtOnce() {
+        beatUntil(1);
+        pauses.storeListener().looked(Set.of());
+        assertThat(reads).hasSize(1);
+
+        pauses.storeListener().storeFailed(new OutboxStoreException("Connection refused."));
+        pauses.storeListener().looked(Set.of());
+        pauses.storeListener().looked(Set.of());
+        assertThat(reads).hasSize(2);
+    }
+
+    @Test
+    void tablesThatAreTooOldAreReadEveryTwentySecondsAndGetNoReport() {
+        paused = Optional.empty();
+        beatUntil(41);
+
+        assertThat(reads).containsExactly(0, 20, 40);
+        assertThat(reports).isEmpty();
+    }
+
+    @Test
+    void aFailedReportIsLoggedAtDebugAndRepeatedAfterTwentySeconds() {
+        Logger logger = Logger.getLogger("org.eeoutbox.consumer");
+        Level level = logger.getLevel();
+        List<String> causes = new ArrayList<>();
+        logger.setLevel(Level.FINE);
+        logger.setFilter(line -> !line.getMessage().startsWith("Could not report")
+                || !causes.add(line.getLevel() + " " + line.getThrown().getMessage()));
+        try {
+            readOnly = true;
+            beatUntil(10);
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(level);
+        }
+        readOnly = false;
+        beatUntil(100);
+
+        assertThat(causes).containsExactly("FINE The database is read-only.");
+        assertThat(reports).containsExactly(0, 20);
+    }
+}
