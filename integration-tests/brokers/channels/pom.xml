@@ -18,6 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.smoke>
       Amqp*IT, KafkaChannelIT, JmsLoopbackIT, RabbitLoopbackIT,
+      !AmqpChannelIT#outageAfterOutage*, !KafkaChannelIT#outageAfterOutage*,
       OutboxKafkaConsumerIT#afterARevocation*+anOrderlyStop*+anAbortedTransaction*+autoCommit*+aDeletedTopic*+aNackedRecord*,
       OutboxKafkaPositionsIT#aNewClientGoesOn*,
       SmallRyeKafkaConsumerIT#aFormerOwner*+anOrderlyStop*+aRecordOfAnAbortedTransaction*+autoCommit*
@@ -232,6 +233,7 @@
         <excludedGroups>slow, login</excludedGroups>
         <!-- Failsafe's includes cannot name methods. -->
         <it.test>${it.smoke}</it.test>
+        <kafka.old.phase>none</kafka.old.phase>
       </properties>
       <build>
         <plugins>

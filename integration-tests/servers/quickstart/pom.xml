@@ -17,7 +17,7 @@
     <automatic.module.name>org.eeoutbox.tests.quickstart</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
-    <it.smoke>QuickstartIT, OptionalFormatsIT, DebugInformationIT, JohnzonInWarIT</it.smoke>
+    <it.smoke>QuickstartIT, OptionalFormatsIT, DebugInformationIT</it.smoke>
   </properties>
 
   <dependencies>

@@ -37,8 +37,12 @@ class GuaranteeTablesTest {
         }
     }
 
-    /** One entry of {@code it.default} or {@code it.smoke}. */
-    private record Selection(Path module, String classes, List<String> methods, boolean byTag) {
+    /**
+     * One entry of {@code it.default} or {@code it.smoke}.
+     *
+     * @param excludes whether it begins with {@code !}, and so takes its methods out of another entry's class
+     */
+    private record Selection(Path module, String classes, List<String> methods, boolean byTag, boolean excludes) {
         boolean includes(TestSource source) {
             return source.modules().contains(module) && source.name().matches(regex(classes));
         }
@@ -57,6 +61,7 @@ class GuaranteeTablesTest {
             addSelections(module, pom);
         }
         addSources(Guide.CHECKOUT.resolve("integration-tests/servers/suite/src/main/java"), servers);
+        addSources(Guide.CHECKOUT.resolve("tools/testing/src/main/java"), List.of());
     }
 
     @Test
@@ -86,7 +91,7 @@ class GuaranteeTablesTest {
             List<TestSource> sources =
                     SOURCES.stream().filter(selection::includes).toList();
             for (TestSource source : sources) {
-                methods.addAll(matches("void (\\w+)\\(", Files.readString(source.file())));
+                methods.addAll(methodsOf(source));
             }
             softly.assertThat(sources).as("Classes of %s", selection).isNotEmpty();
             for (String method : selection.methods()) {
@@ -98,6 +103,18 @@ class GuaranteeTablesTest {
         softly.assertAll();
     }
 
+    /** Includes those of its superclasses, which may be in another module. */
+    private static List<String> methodsOf(TestSource source) throws IOException {
+        String text = Files.readString(source.file());
+        List<String> methods = new ArrayList<>(matches("void (\\w+)\\(", text));
+        for (String parent : matches("class " + source.name() + " extends (\\w+)", text)) {
+            for (TestSource each : sources(parent).toList()) {
+                methods.addAll(methodsOf(each));
+            }
+        }
+        return methods;
+    }
+
     private static InCi inCi(TestSource source) {
         if (source.name().endsWith("Test")) {
             return InCi.WHOLLY;
@@ -105,8 +122,11 @@ class GuaranteeTablesTest {
         assertThat(source.name()).as("A class that runs by itself").endsWith("IT");
         List<Selection> selections =
                 SELECTIONS.stream().filter(each -> each.includes(source)).toList();
-        if (selections.isEmpty()) {
+        if (selections.stream().allMatch(Selection::excludes)) {
             return InCi.NOT;
+        }
+        if (selections.stream().anyMatch(Selection::excludes)) {
+            return InCi.IN_PART;
         }
         return selections.stream().anyMatch(each -> each.methods().isEmpty() && !each.byTag())
                 ? InCi.WHOLLY
@@ -155,9 +175,10 @@ class GuaranteeTablesTest {
     private static void addSelections(Path module, String pom) {
         for (String list : matches("<it\\.(?:default|smoke)[^>]*>([^<]*)<", pom)) {
             for (String entry : list.split(",", -1)) {
-                List<String> parts = List.of(entry.strip().split("[#+]", -1));
+                List<String> parts = List.of(entry.replace("!", "").strip().split("[#+]", -1));
+                List<String> methods = parts.subList(1, parts.size());
                 SELECTIONS.add(
-                        new Selection(module, parts.get(0), parts.subList(1, parts.size()), pom.contains("<groups>")));
+                        new Selection(module, parts.get(0), methods, pom.contains("<groups>"), entry.contains("!")));
             }
         }
     }
