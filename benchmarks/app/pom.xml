@@ -71,7 +71,7 @@
           <execution>
             <id>default-war</id>
             <configuration>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**</packagingExcludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**</packagingExcludes>
             </configuration>
           </execution>
           <execution>
@@ -83,7 +83,7 @@
             </goals>
             <configuration>
               <classifier>consumers</classifier>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
             </configuration>
           </execution>
           <execution>
@@ -96,6 +96,18 @@
             <configuration>
               <classifier>ordinary</classifier>
               <packagingIncludes>index.html,**/bench/ordinary/**,**/Account.class,**/PlainRow.class,WEB-INF/lib/*-kit.jar</packagingIncludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- for bin/bench isolation, which adds one version's libraries -->
+            <id>isolation</id>
+            <phase>package</phase>
+            <goals>
+              <goal>war</goal>
+            </goals>
+            <configuration>
+              <classifier>isolation</classifier>
+              <packagingIncludes>index.html,**/bench/isolation/**</packagingIncludes>
             </configuration>
           </execution>
         </executions>

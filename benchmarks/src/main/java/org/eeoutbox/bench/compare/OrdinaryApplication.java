@@ -22,11 +22,11 @@ final class OrdinaryApplication implements AutoCloseable {
     private static final Path CLASSES = Path.of("benchmarks/app/target/bench-ordinary.war");
 
     /** A checkout's application with outbox-starter-local. */
-    private static final String STARTER = "integration-tests/servers/quickstart-local/target/shop.war";
+    static final String STARTER = "integration-tests/servers/quickstart-local/target/shop.war";
 
     private static final Duration SETTLE = Duration.ofMinutes(1);
 
-    private static final String UNIT = """
+    static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="bench">
                 <jta-data-source>%s</jta-data-source>

@@ -89,6 +89,18 @@ class CommandLineTest {
                 .contains("needs --tables local");
     }
 
+    @Test
+    void isolationNamesItsRowsAndNeedsABuiltCheckout(@TempDir Path directory) throws Exception {
+        assertThat(refusal("isolation", "--check", "--rows", "hangs,nothing"))
+                .contains(Arrays.stream(IsolationRow.values())
+                        .map(IsolationRow::option)
+                        .collect(Collectors.joining(",", " of ", ";")));
+        assertThat(refusal("isolation", "--tables", "liberty")).contains("payara,wildfly", "'liberty'");
+        assertThat(refusal("isolation", "--rounds", "2")).contains("no option '--rounds'");
+        assertThat(refusal("isolation", "--checkout", directory.toString()))
+                .contains("benchmarks/app", "'" + directory + "'");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());
