@@ -18,10 +18,10 @@ final class IsolationIncidents {
 
     private static final int EVENTS_PER_SECOND = 2;
     private static final int CLIENTS = 4;
-    private static final int REQUESTS_PER_SECOND = 200;
+    private static final int REQUESTS_PER_SECOND = 50;
     private static final int POISON_EVENTS = 40;
     private static final int WARM_UP_EVENTS = 400;
-    private static final Duration WARM_UP = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MILLIS = 200;
 
@@ -53,6 +53,7 @@ final class IsolationIncidents {
     void warmUp(List<String> channels) throws SQLException, InterruptedException {
         for (int i = 0; i < WARM_UP_EVENTS; i++) {
             fire(channels.get(i % channels.size()) + ".warm-up." + i, 1);
+            Web.get(application.resolve("stock"));
         }
         drain();
         load(channels, "warm-up-load", WARM_UP, Fault.NONE);

@@ -54,7 +54,7 @@ enum IsolationRow {
 
     /** A p99 that has a limit needs more samples. */
     Duration controlDuration() {
-        return Duration.ofSeconds(limitsLatency() ? 15 : 5);
+        return Duration.ofSeconds(limitsLatency() ? 20 : 5);
     }
 
     /** @param many how many channels hang at once on this server */
