@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import org.eeoutbox.bench.compare.IsolationLog.Step;
+import org.eeoutbox.bench.compare.OrderLog.Step;
 import org.eeoutbox.bench.compare.IsolationResult.Phase;
 import org.eeoutbox.bench.compare.PaymentService.Fault;
 import org.eeoutbox.bench.compare.ScheduledClients.Latencies;
@@ -69,7 +69,7 @@ final class IsolationIncidents {
         }
         Phase incident = load(channels, row.option(), row.duration(), row.fault());
         // Many first events still wait for a retry, so these could overtake them.
-        for (Step first : log().named(IsolationLog.FIRED)) {
+        for (Step first : log().named(OrderLog.FIRED)) {
             fire(first.order(), 2);
         }
         drain();
@@ -139,8 +139,8 @@ final class IsolationIncidents {
         Web.get(application.resolve("change?channel=%s&order=%s&change=%d".formatted(channel, order, change)));
     }
 
-    private IsolationLog log() throws SQLException {
-        return new IsolationLog(Sql.verbatim(observer)
+    private OrderLog log() throws SQLException {
+        return new OrderLog(Sql.verbatim(observer)
                 .list(row -> new Step(row.getString(1), row.getString(2), row.getInt(3), row.getLong(4)), STEPS));
     }
 

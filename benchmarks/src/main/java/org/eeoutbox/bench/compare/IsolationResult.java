@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.eeoutbox.bench.compare.IsolationLog.Lag;
+import org.eeoutbox.bench.compare.OrderLog.Lag;
 import org.eeoutbox.bench.compare.ScheduledClients.Latencies;
 import org.jspecify.annotations.NullMarked;
 
 /** One row of {@code bin/bench isolation}, and the limits that it misses. */
 @NullMarked
-record IsolationResult(IsolationRow row, Phase control, Phase incident, IsolationLog log, int quarantined) {
+record IsolationResult(IsolationRow row, Phase control, Phase incident, OrderLog log, int quarantined) {
 
     static final long LAG_LIMIT_MILLIS = 2_000;
 

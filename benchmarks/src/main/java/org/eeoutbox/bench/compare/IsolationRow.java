@@ -7,17 +7,20 @@ import java.util.stream.IntStream;
 import org.eeoutbox.bench.compare.PaymentService.Fault;
 import org.jspecify.annotations.NullMarked;
 
-/** The incidents of {@code bin/bench isolation}, in the order in which they run. */
+/**
+ * The incidents of {@code bin/bench isolation}, in the order in which they run. Each has its own channels, because a node remembers a
+ * consumer's trouble for minutes.
+ */
 @NullMarked
 enum IsolationRow {
-    FAILS("fails after 4 s", Fault.FAILS_SLOWLY, 30, "park1"),
+    FAILS("fails after 4 s", Fault.FAILS_SLOWLY, 30, "failing"),
     FAILS_KAFKA("fails after 4 s, through Kafka", Fault.FAILS_SLOWLY, 30, "kafka"),
     FAILS_BATCHES("fails after 4 s, in batches", Fault.FAILS_SLOWLY, 30, "batched"),
-    HANGS("hangs", Fault.HANGS, 30, "park2"),
+    HANGS("hangs", Fault.HANGS, 30, "hanging"),
     // Long enough for the first timeouts, and for their retries.
     HANGS_MANY("hangs, on %d channels", Fault.HANGS, 80, "park"),
     HANGS_UNPARKED("hangs, on %d channels without `park`", Fault.HANGS, 40, "retry"),
-    PARKED("only its 40 parked events fail", Fault.FAILS_SLOWLY_FOR_POISON, 30, "park3"),
+    PARKED("only its 40 parked events fail", Fault.FAILS_SLOWLY_FOR_POISON, 30, "poisoned"),
     SLOW("succeeds, but takes 2 s", Fault.SLOW, 30, "slow"),
     // Last, because a version without the circuit breaker leaves events in quarantine.
     OUTAGE("is down for longer than its attempts", Fault.DOWN, 30, "outage");

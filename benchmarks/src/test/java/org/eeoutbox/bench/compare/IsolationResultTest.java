@@ -1,13 +1,13 @@
 package org.eeoutbox.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.eeoutbox.bench.compare.IsolationLog.FIRED;
-import static org.eeoutbox.bench.compare.IsolationLog.HEALTHY;
-import static org.eeoutbox.bench.compare.IsolationLog.SICK;
+import static org.eeoutbox.bench.compare.OrderLog.FIRED;
+import static org.eeoutbox.bench.compare.OrderLog.HEALTHY;
+import static org.eeoutbox.bench.compare.OrderLog.SICK;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.eeoutbox.bench.compare.IsolationLog.Step;
+import org.eeoutbox.bench.compare.OrderLog.Step;
 import org.eeoutbox.bench.compare.IsolationResult.Phase;
 import org.eeoutbox.bench.compare.ScheduledClients.Latencies;
 import org.jspecify.annotations.NullMarked;
@@ -85,7 +85,7 @@ class IsolationResultTest {
                 row,
                 new Phase(-5_000, 0, new Latencies(5, 10, 0), 0, 2),
                 new Phase(0, RECOVERY, new Latencies(p99, 100, failed), failed, 10),
-                new IsolationLog(steps),
+                new OrderLog(steps),
                 0);
     }
 }

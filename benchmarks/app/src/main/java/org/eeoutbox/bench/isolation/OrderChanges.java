@@ -46,6 +46,18 @@ public final class OrderChanges {
     @Outboxed(aggregate = "order", type = "order.batched", channel = "batched")
     public record OnBatched(@AggregateId String order, int change) {}
 
+    /** An event of the channel {@code failing}. */
+    @Outboxed(aggregate = "order", type = "order.failing", channel = "failing")
+    public record OnFailing(@AggregateId String order, int change) {}
+
+    /** An event of the channel {@code hanging}. */
+    @Outboxed(aggregate = "order", type = "order.hanging", channel = "hanging")
+    public record OnHanging(@AggregateId String order, int change) {}
+
+    /** An event of the channel {@code poisoned}. */
+    @Outboxed(aggregate = "order", type = "order.poisoned", channel = "poisoned")
+    public record OnPoisoned(@AggregateId String order, int change) {}
+
     /** An event of the channel {@code slow}. */
     @Outboxed(aggregate = "order", type = "order.slow", channel = "slow")
     public record OnSlow(@AggregateId String order, int change) {}
@@ -68,6 +80,9 @@ public final class OrderChanges {
             case "retry4" -> new OnRetry4(order, change);
             case "kafka" -> new OnKafka(order, change);
             case "batched" -> new OnBatched(order, change);
+            case "failing" -> new OnFailing(order, change);
+            case "hanging" -> new OnHanging(order, change);
+            case "poisoned" -> new OnPoisoned(order, change);
             case "slow" -> new OnSlow(order, change);
             case "outage" -> new OnOutage(order, change);
             default -> throw new IllegalArgumentException("No such channel: " + channel);

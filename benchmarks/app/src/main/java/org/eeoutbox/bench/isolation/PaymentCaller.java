@@ -69,6 +69,21 @@ public class PaymentCaller {
         charge(event.order(), event.change());
     }
 
+    @Incoming("failing")
+    public void failing(OrderChanges.OnFailing event) throws IOException {
+        charge(event.order(), event.change());
+    }
+
+    @Incoming("hanging")
+    public void hanging(OrderChanges.OnHanging event) throws IOException {
+        charge(event.order(), event.change());
+    }
+
+    @Incoming("poisoned")
+    public void poisoned(OrderChanges.OnPoisoned event) throws IOException {
+        charge(event.order(), event.change());
+    }
+
     @Incoming("slow")
     public void slow(OrderChanges.OnSlow event) throws IOException {
         charge(event.order(), event.change());

@@ -64,6 +64,21 @@ public class StockKeeper {
         reserve(event.order(), event.change());
     }
 
+    @Incoming("failing")
+    public void failing(OrderChanges.OnFailing event) {
+        reserve(event.order(), event.change());
+    }
+
+    @Incoming("hanging")
+    public void hanging(OrderChanges.OnHanging event) {
+        reserve(event.order(), event.change());
+    }
+
+    @Incoming("poisoned")
+    public void poisoned(OrderChanges.OnPoisoned event) {
+        reserve(event.order(), event.change());
+    }
+
     @Incoming("slow")
     public void slow(OrderChanges.OnSlow event) {
         reserve(event.order(), event.change());

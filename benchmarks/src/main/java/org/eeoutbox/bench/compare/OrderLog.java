@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The rows that the application and its two consumers have written, in their order. Times are in epoch milliseconds. */
 @NullMarked
-record IsolationLog(List<Step> steps) {
+record OrderLog(List<Step> steps) {
 
     static final String FIRED = "fired";
     static final String SICK = "payments";
