@@ -7,8 +7,8 @@ import static org.eeoutbox.bench.compare.OrderLog.SICK;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.eeoutbox.bench.compare.OrderLog.Step;
 import org.eeoutbox.bench.compare.IsolationResult.Phase;
+import org.eeoutbox.bench.compare.OrderLog.Step;
 import org.eeoutbox.bench.compare.ScheduledClients.Latencies;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
