@@ -38,7 +38,11 @@ public record ChannelStatus(
         PAUSED,
         /** An external reader publishes it, so pending events may have been published already. */
         EXTERNAL,
-        /** An event that is pending, or waits at its consumer's request, is over a minute old, or another is overdue by as much. */
+        /**
+         * An event that is pending, or waits at its consumer's request or for its circuit breaker, is over a minute old, or another is
+         * overdue by as much. A consumer's own channel that would be {@link #OK} also has this state while the channel that it consumes
+         * has an event of that age. Its counts and its lag are still those of its parked events.
+         */
         LAGGING,
         /** It has quarantined events or blocked aggregates, or an event that cannot be delivered although it uses no attempt. */
         DEGRADED,

@@ -127,6 +127,7 @@ public record EventInfo(
      * Why an event waits.
      *
      * @param reason {@code retry} after a failure, {@code retry-after} at its consumer's request,
+     *     {@code circuit-open} while its consumer's circuit breaker is open,
      *     {@code blocked} behind another event of its aggregate,
      *     {@code scheduled} while it can be cancelled, {@code delayed}, {@code replay} to be sent once more, or {@code resuming} as the next event of an unblocked
      *     aggregate that is catching up, {@code running} during a consumer's slow call, or {@code unknown-type} until

@@ -54,7 +54,7 @@ public interface Backlog {
      * @param quarantined events that were given up; counted up to a limit
      * @param paused whether an operator has paused the channel
      * @param retryAfterAge the age, since its {@code occurredAt}, of the oldest event that waits because its consumer has
-     *     asked for that; empty if there is none among a limited number of the events that are due next
+     *     asked for that, or its circuit breaker is open; empty if there is none among a limited number of the events that are due next
      */
     record Standing(
             long pending,

@@ -26,6 +26,7 @@ import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxInspection;
@@ -67,6 +68,34 @@ abstract class InspectionContract extends PendingContract {
         assertThat(orders.oldest().map(EventInfo::id)).contains(event.id());
         assertThat(orders.oldest().flatMap(EventInfo::waiting).map(EventInfo.Waiting::reason))
                 .contains("retry-after");
+    }
+
+    @Test
+    void aConsumerLagsWithItsChannelAndNamesTheSlowCall() throws SQLException {
+        tables.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders@shipping', 8)");
+        tables.retry(Event.of("a", 1), LATER, 0);
+        tables.update(
+                "UPDATE outbox_waiting SET occurred_at = ?, reason = 'running', error_kind = 'running', error = ?",
+                NOON,
+                "Billing.on has been running for 9 s.");
+
+        ChannelStatus shipping = inspection().overview().channels().get(2);
+
+        assertThat(shipping.state()).isEqualTo(State.LAGGING);
+        assertThat(shipping.reason()).contains("0 pending and 1 waiting", "Billing.on has been running");
+    }
+
+    @Test
+    void pendingEventsCountAsWaitingBehindABlock() throws SQLException {
+        Event poison = tables.quarantined(Event.of("a", 1), "x", "x");
+        tables.block(poison, 0, true);
+        tables.blocked(Event.of("a", 2));
+        for (Event event : List.of(Event.of("a", 3), Event.of("a", 4), Event.unordered("a"), Event.of("b", 1))) {
+            tables.pending(event);
+        }
+
+        assertThat(operations.show(poison.id()).flatMap(EventDetails::block).map(EventDetails.Block::waiting))
+                .contains(3L);
     }
 
     @Test

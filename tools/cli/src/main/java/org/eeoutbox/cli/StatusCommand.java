@@ -29,6 +29,9 @@ import picocli.CommandLine.Mixin;
 @Command(name = "status", description = "Show each channel's state and backlog.", usageHelpAutoWidth = true)
 final class StatusCommand extends BaseCommand {
 
+    /** The reason is the last column, so it shifts no other, and its last sentences name the cause. */
+    private static final int LONGEST_CELL = 600;
+
     @Mixin
     private final DatabaseOptions database = new DatabaseOptions();
 
@@ -95,7 +98,7 @@ final class StatusCommand extends BaseCommand {
                         channel.blocked(),
                         channel.lag().toSeconds() + " s",
                         channel.reason())
-                .map(value -> Texts.cell(value.toString(), 200))
+                .map(value -> Texts.cell(value.toString(), LONGEST_CELL))
                 .toList();
     }
 

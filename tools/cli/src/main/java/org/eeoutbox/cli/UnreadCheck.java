@@ -12,9 +12,11 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.view.OverviewQuery;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Overview;
@@ -30,10 +32,23 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
 
     private static final int MAX_TYPES = 100;
 
+    private static final String LATE_BROKER =
+            "Check that a relay runs and reaches the broker. If the channel was renamed,"
+                    + " keep the old name configured until it is drained.";
+
+    private static final String LATE_CONSUMERS =
+            "Check that the application runs, and that its consumers' calls return."
+                    + " With on-failure=park, 'outboxctl pause --consumer' for a slow consumer lets the others go on.";
+
     List<Finding> run(Overview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         Optional<Set<String>> offered = offered();
-        overview.channels().forEach(channel -> state(channel, offered).ifPresent(findings::add));
+        Set<String> local = localChannels();
+        for (ChannelStatus channel : overview.channels()) {
+            if (!lagsOnlyWithItsChannel(channel)) {
+                state(channel, offered, local.contains(channel.name())).ifPresent(findings::add);
+            }
+        }
         for (String table : List.of("outbox_event", "outbox_waiting")) {
             findings.addAll(outsideShards(table));
         }
@@ -65,7 +80,25 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                 .collect(Collectors.toSet()));
     }
 
-    private static Optional<Finding> state(ChannelStatus channel, Optional<Set<String>> offered) {
+    /** The channels that are known to have no broker. */
+    private Set<String> localChannels() throws SQLException {
+        if (!Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION)
+                || !diagnostics.isGranted(sql, "SELECT", "outbox_subscription")) {
+            return Set.of();
+        }
+        return new SubscriptionTable(sql)
+                .all().stream()
+                        .filter(row -> row.running() && row.subscription().local())
+                        .map(row -> row.subscription().channel())
+                        .collect(Collectors.toSet());
+    }
+
+    /** Nothing is wrong with such a consumer, so only its channel gets a finding. */
+    private static boolean lagsOnlyWithItsChannel(ChannelStatus channel) {
+        return channel.state() == ChannelStatus.State.LAGGING && channel.lag().compareTo(OverviewQuery.MAX_LAG) <= 0;
+    }
+
+    private static Optional<Finding> state(ChannelStatus channel, Optional<Set<String>> offered, boolean local) {
         String problem = about(channel.name()) + channel.reason();
         Optional<String> parked = ParkingChannel.parse(channel.name()).map(name -> consumer(name, channel, offered));
         return switch (channel.state()) {
@@ -78,12 +111,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
             case PAUSED ->
                 Optional.of(Finding.warning(
                         problem, "Once the cause is gone, run 'outboxctl resume', with --consumer for a consumer."));
-            case LAGGING ->
-                Optional.of(
-                        Finding.warning(
-                                problem,
-                                parked.orElse(
-                                        "Check that a relay runs and reaches the broker. If the channel was renamed, keep the old name configured until it is drained.")));
+            case LAGGING -> Optional.of(Finding.warning(problem, parked.orElse(local ? LATE_CONSUMERS : LATE_BROKER)));
             case DEGRADED ->
                 Optional.of(Finding.warning(
                         problem,

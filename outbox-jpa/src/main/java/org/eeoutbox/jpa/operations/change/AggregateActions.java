@@ -70,8 +70,10 @@ public final class AggregateActions {
         }
         EventRow row = session.events().live(id).orElse(null);
         Optional<SkippedCopy> copy = row == null ? Optional.empty() : SkippedCopy.of(session, row.info());
-        String freed =
-                session.transitions(shard.orElseThrow()).skip(aggregate, id).describe();
+        int pending = Blocks.pendingBehind(session.sql(), aggregate);
+        String freed = EventActions.withPending(
+                        session.transitions(shard.orElseThrow()).skip(aggregate, id), pending)
+                .describe();
         String explanation = Audit.subject(session, aggregate, id)
                 + " was skipped and is quarantined; events unblocked: " + freed + ".";
         return new Decision(/* done= */ true, explanation, aggregate, id).skipping(copy);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.operations.audit.Audit;
@@ -65,7 +66,9 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 ? ""
                 : " No node has reported this consumer in the last " + ConsumerTable.VALIDITY.toMinutes() + " minutes.";
         return new Outcome(
-                true, state + " now. " + (paused ? afterPause(own, others) : afterResume(found.get(), others)) + idle);
+                true,
+                state + " now. " + (paused ? afterPause(found.get(), others) : afterResume(found.get(), others))
+                        + idle);
     }
 
     private boolean isOfChannel(Row row) {
@@ -86,18 +89,24 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                         : "Known consumers: " + known + ".");
     }
 
-    private static String afterPause(Subscription own, List<Row> others) {
+    private static String afterPause(Row paused, List<Row> others) {
+        Subscription own = paused.subscription();
         String events;
         if (own.parks()) {
             events = "Its events are parked in order" + (others.isEmpty() ? "." : ", and the other consumers go on.");
         } else {
-            events = (own.local()
-                            ? "The events stay in the outbox."
-                            : "The events stay in the broker, as long as that retains them.")
-                    + (others.isEmpty()
-                            ? ""
-                            : " The channel has no on-failure=park, so these consumers wait too: " + names(others)
-                                    + ".");
+            events = own.local()
+                    ? "The events stay in the outbox."
+                    : "The events stay in the broker, as long as that retains them.";
+            events += listing(
+                    " The channel has no on-failure=park, so these consumers wait too: ",
+                    others,
+                    paused::isDeployedWith);
+            events += listing(
+                    " Another deployment has reported these consumers, which go on unless it also has '"
+                            + own.consumer() + "': ",
+                    others,
+                    row -> !paused.isDeployedWith(row));
         }
         return events + " Each node stops at its next heartbeat, and running calls finish."
                 + " Nodes of release 5 and earlier ignore the pause.";
@@ -109,14 +118,27 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
             return "A running deployment has the channel without this consumer, so it gets events only if another one"
                     + " still has it." + (own.parks() ? " No other consumer gets its parked events." : "");
         }
-        List<Row> paused =
-                others.stream().filter(row -> row.pause().isPresent()).toList();
-        return own.parks() || paused.isEmpty()
-                ? "It gets the events that it has missed, in order."
-                : "The channel has no on-failure=park, so it waits until these are resumed too: " + names(paused) + ".";
+        List<Row> paused = others.stream()
+                .filter(row -> !own.parks() && row.pause().isPresent())
+                .toList();
+        String waits = listing(
+                "The channel has no on-failure=park, so it waits until these are resumed too: ",
+                paused,
+                resumed::isDeployedWith);
+        return (waits.isEmpty() ? "It gets the events that it has missed, in order." : waits)
+                + listing(
+                        " Another deployment has reported these paused consumers, which do not hold it back unless it also has '"
+                                + own.consumer() + "': ",
+                        paused,
+                        row -> !resumed.isDeployedWith(row));
     }
 
-    private static String names(List<Row> rows) {
-        return rows.stream().map(row -> row.subscription().consumer()).collect(joining(", "));
+    /** A sentence that ends with the names of some rows; empty if there is none. */
+    private static String listing(String beginning, List<Row> rows, Predicate<Row> included) {
+        String names = rows.stream()
+                .filter(included)
+                .map(row -> row.subscription().consumer())
+                .collect(joining(", "));
+        return names.isEmpty() ? "" : beginning + names + ".";
     }
 }

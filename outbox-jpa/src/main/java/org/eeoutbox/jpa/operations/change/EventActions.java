@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
@@ -17,7 +18,9 @@ import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventRow;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
@@ -56,15 +59,23 @@ public final class EventActions {
 
     /** Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another. */
     public static Decision discard(Session session, UUID id) throws SQLException {
+        // The successors of a pending event have not been blocked.
+        boolean wasPending = session.events()
+                .first(StateTable.PENDING, Fragment.of("e.id = ?", id), "")
+                .isPresent();
         EventRow row = withdrawn(session, id, Optional.empty());
         if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
-            return discard(session, row);
+            return discard(session, row, wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate()));
         }
         return rejected(session, id, row);
     }
 
-    /** The caller holds the lock. */
+    /** For one of many, whose pending successors would be too costly to count. The caller holds the lock. */
     public static Decision discard(Session session, EventRow row) throws SQLException {
+        return discard(session, row, 0);
+    }
+
+    private static Decision discard(Session session, EventRow row, int pending) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
         Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
@@ -73,7 +84,8 @@ public final class EventActions {
         Optional<String> origin = Audit.originId(headers, event.aggregate());
         Transitions transitions = session.transitions(row.shardId());
         transitions.discard(event.id(), event.state());
-        Unblocked freed = blocks ? transitions.skip(event.aggregate(), event.id()) : Unblocked.NONE;
+        Unblocked freed =
+                blocks ? withPending(transitions.skip(event.aggregate(), event.id()), pending) : Unblocked.NONE;
         String explanation = ReleasedSentences.discard(event)
                 + parked.map(channel -> " to the consumer '" + channel.consumer() + "'")
                         .orElse("")
@@ -84,6 +96,11 @@ public final class EventActions {
                             + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
         }
         return Decision.done(row, explanation).skipping(copy).withOrigin(origin).discarding(event);
+    }
+
+    /** Adds the successors that were still pending. */
+    static Unblocked withPending(Unblocked moved, int pending) {
+        return new Unblocked(moved.count() + pending, moved.exact());
     }
 
     /** Replaces the content of an event that has failed or is its aggregate's next one, or of any on a paused channel. */
@@ -161,7 +178,12 @@ public final class EventActions {
     }
 
     private static boolean isRepairable(EventInfo event) {
-        return isQuarantined(event) || isNext(event) || waitsFor(event, Waiting.RETRY);
+        return isQuarantined(event)
+                || isNext(event)
+                || waitsFor(event, Waiting.RETRY)
+                || event.waiting()
+                        .filter(waiting -> RequestedWaits.includes(waiting.reason()))
+                        .isPresent();
     }
 
     /** Says where the event is instead. */

@@ -16,10 +16,16 @@ import org.eeoutbox.spi.ShardId;
 /** Reads what blocks an aggregate. Whoever changes a block holds the lock of its shard. */
 public final class Blocks {
 
-    private static final String SELECT = "SELECT held, event_id, sequence, previous_sequence, since,"
-            + " (SELECT COUNT(*) FROM outbox_waiting w WHERE w.channel = b.channel AND w.aggregatetype = b.aggregatetype"
-            + " AND w.aggregateid = b.aggregateid AND w.reason = '" + Waiting.BLOCKED
-            + "') AS successors FROM outbox_blocked b";
+    /** A relay moves events behind their block only as it claims them, so after a pause or in a backlog many are still pending. */
+    private static final String PENDING = "(SELECT COUNT(*) FROM outbox_event e WHERE e.channel = b.channel"
+            + " AND e.shard = b.shard AND e.aggregatetype = b.aggregatetype AND e.aggregateid = b.aggregateid"
+            + " AND e.sequence IS NOT NULL AND e.id <> b.event_id)";
+
+    private static final String SELECT =
+            "SELECT held, event_id, sequence, previous_sequence, since, " + PENDING + " AS pending,"
+                    + " (SELECT COUNT(*) FROM outbox_waiting w WHERE w.channel = b.channel AND w.aggregatetype = b.aggregatetype"
+                    + " AND w.aggregateid = b.aggregateid AND w.reason = '" + Waiting.BLOCKED
+                    + "') AS successors FROM outbox_blocked b";
 
     private Blocks() {}
 
@@ -32,8 +38,14 @@ public final class Blocks {
                         row.getLong("sequence"),
                         row.getLong("previous_sequence"),
                         requireNonNull(sql.instant(row, "since")),
-                        row.getLong("successors")),
+                        row.getLong("successors") + (row.getBoolean("held") ? row.getLong("pending") : 0)),
                 select(SELECT, aggregate));
+    }
+
+    /** How many of the events behind an aggregate's block are still pending. This reads all pending events of its shard. */
+    public static int pendingBehind(Sql sql, AggregateKey aggregate) throws SQLException {
+        return sql.first(row -> row.getInt(1), select("SELECT " + PENDING + " FROM outbox_blocked b", aggregate))
+                .orElse(0);
     }
 
     /** The event that blocks an aggregate. Unlike {@link #of}, this does not count the successors. */

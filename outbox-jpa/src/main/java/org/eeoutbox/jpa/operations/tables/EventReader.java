@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
@@ -90,6 +91,14 @@ public record EventReader(Sql sql) {
     private static String links(boolean withConsumer) {
         return ", CASE WHEN " + Copies.MAY_BE_COPY + " THEN e.headers END AS copy_headers"
                 + (withConsumer ? ", " + FAILED_CONSUMER + " AS failed_consumer" : "");
+    }
+
+    /** The id by which operators know an unpublished row's event. A parked copy has another one of its own. */
+    public String knownId(EventInfo row) throws SQLException {
+        List<LinkedRow> copy = Copies.isCopy(row)
+                ? linked(StateTable.of(row.state()), Fragment.of("e.id = ?", row.id()), 1, /* withConsumer= */ false)
+                : List.of();
+        return copy.isEmpty() ? row.id().toString() : copy.get(0).listed().eventId();
     }
 
     /** Finds an unpublished event. */
@@ -179,12 +188,12 @@ public record EventReader(Sql sql) {
         return new EventRow(info, row.getInt("shard"), row.getLong("position"));
     }
 
-    /** An unknown type, a wrong store and a consumer's request are stored as a retry, which relays of earlier releases understand. */
+    /** An unknown type, a wrong store, a consumer's request and an open circuit are stored as a retry, which relays of earlier releases understand. */
     private EventInfo.Waiting waiting(ResultSet row) throws SQLException {
         String reason = row.getString("reason");
         String kind = row.getString("error_kind");
         boolean ownReason =
-                Failed.UNKNOWN_TYPE.equals(kind) || Failed.WRONG_STORE.equals(kind) || Failed.RETRY_AFTER.equals(kind);
+                Failed.UNKNOWN_TYPE.equals(kind) || Failed.WRONG_STORE.equals(kind) || RequestedWaits.includes(kind);
         return new EventInfo.Waiting(
                 reason.equals(Waiting.RETRY) && ownReason ? kind : reason,
                 Optional.ofNullable(sql.instant(row, "available_at")));

@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.EventReader;
@@ -46,10 +43,8 @@ import org.jspecify.annotations.Nullable;
 public record OverviewQuery(
         Sql sql, Instant now, Map<String, ConsumerPause> stopped, List<SubscriptionTable.Row> consumers) {
 
-    private static final Duration MAX_LAG = Duration.ofMinutes(1);
-
-    /** Such a failure uses no attempt, so its event never reaches the quarantine. */
-    private static final String STORE_FAILURE = OutboxStoreException.class.getSimpleName();
+    /** An older event is late. */
+    public static final Duration MAX_LAG = Duration.ofMinutes(1);
 
     /** An aggregate that is catching up after a block, or is in a slow call, has a row in outbox_blocked but is healthy. */
     private static final String UNHEALTHY = " AND NOT EXISTS"
@@ -59,7 +54,11 @@ public record OverviewQuery(
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}
 
-    private record Verdict(State state, String reason) {}
+    private record Verdict(State state, String reason, ChannelWaits waits) {
+        Verdict(State state, String reason) {
+            this(state, reason, ChannelWaits.NONE);
+        }
+    }
 
     public Overview read() throws SQLException {
         Map<String, Registration> registered = new HashMap<>();
@@ -77,14 +76,22 @@ public record OverviewQuery(
         for (StateTable table : StateTable.LIVE) {
             names.addAll(Scans.distinct(sql, table.tableName(), "channel"));
         }
-        List<ChannelStatus> channels = new ArrayList<>();
-        for (String name : names) {
-            channels.add(status(name, registered.get(name)));
+        for (SubscriptionTable.Row row : consumers) {
+            // Such a pause stops no channel that has a row, since the events stay in the broker.
+            if (!row.subscription().local()) {
+                names.addAll(row.stoppedChannels());
+            }
         }
-        return new Overview(now, channels);
+        Map<String, ChannelReading> readings = new TreeMap<>();
+        for (String name : names) {
+            readings.put(name, read(name, registered.get(name)));
+        }
+        ChannelRelations relations = new ChannelRelations(readings, consumers);
+        return new Overview(
+                now, readings.values().stream().map(relations::complete).toList());
     }
 
-    private ChannelStatus status(String channel, @Nullable Registration registration) throws SQLException {
+    private ChannelReading read(String channel, @Nullable Registration registration) throws SQLException {
         String byAggregate = " WHERE channel = ? ORDER BY aggregatetype, aggregateid, position";
         Count pending = Scans.count(sql, "outbox_event WHERE channel = ? ORDER BY shard, position", channel);
         Count waiting = Scans.count(sql, "outbox_waiting" + byAggregate, channel);
@@ -96,33 +103,24 @@ public record OverviewQuery(
         Duration lag = oldest.map(event -> Duration.between(readySince(event), now))
                 .filter(age -> !age.isNegative())
                 .orElse(Duration.ZERO);
-        Verdict verdict =
-                verdict(channel, registration, oldest.flatMap(event -> lateness(event, lag)), quarantined, blocked);
-        return new ChannelStatus(
-                channel,
-                verdict.state(),
-                withBypassedPauses(verdict.reason(), channel),
-                pending,
-                waiting,
-                quarantined,
-                blocked,
-                oldest,
-                lag);
-    }
-
-    /** The reason may end with an operator's own words.*/
-    private String withBypassedPauses(String reason, String channel) {
-        StringBuilder notes = new StringBuilder();
-        for (SubscriptionTable.Row row : consumers) {
-            Subscription own = row.subscription();
-            if (row.bypassed()
-                    && row.pause().isPresent()
-                    && (own.channel().equals(channel) || own.ownChannel().equals(channel))) {
-                notes.append(" A deployment without the paused consumer '" + own.consumer()
-                        + "' delivers the channel to its own consumers.");
-            }
-        }
-        return notes.isEmpty() || reason.endsWith(".") ? reason + notes : reason + "." + notes;
+        Optional<String> lateness =
+                lag.compareTo(MAX_LAG) > 0 ? Optional.of(lateness(oldest.orElseThrow(), lag)) : Optional.empty();
+        boolean empty = pending.value() + waiting.value() + quarantined.value() == 0;
+        Verdict verdict = registration == null
+                ? unregistered(channel, empty)
+                : verdict(channel, registration, lateness, quarantined, blocked);
+        return new ChannelReading(
+                new ChannelStatus(
+                        channel,
+                        verdict.state(),
+                        verdict.reason(),
+                        pending,
+                        waiting,
+                        quarantined,
+                        blocked,
+                        oldest,
+                        lag),
+                verdict.waits());
     }
 
     private static Instant readySince(EventInfo event) {
@@ -133,115 +131,62 @@ public record OverviewQuery(
                 .orElse(event.occurredAt());
     }
 
-    /** A consumer can ask for any number of waits, so they count towards the event's age. */
+    /** There can be any number of waits that use no attempt, so they count towards the event's age. */
     private static boolean isRequested(EventInfo.Waiting waiting) {
-        return waiting.reason().equals(Failed.RETRY_AFTER);
+        return RequestedWaits.includes(waiting.reason());
     }
 
-    private static Optional<String> lateness(EventInfo oldest, Duration lag) {
-        if (lag.compareTo(MAX_LAG) <= 0) {
-            return Optional.empty();
-        }
-        if (oldest.waiting().filter(OverviewQuery::isRequested).isPresent()) {
-            return Optional.of("An event that waits at its consumer's request, or for its tenant, is " + lag.toSeconds()
-                    + " s old.");
-        }
-        return Optional.of(
-                oldest.waiting().isPresent()
-                        ? "The waiting event " + oldest.id() + " is " + lag.toSeconds() + " s overdue."
-                        : "The oldest pending event, " + oldest.id() + ", is " + lag.toSeconds() + " s old.");
+    private String lateness(EventInfo oldest, Duration lag) throws SQLException {
+        String seconds = lag.toSeconds() + " s";
+        return switch (oldest.waiting().map(EventInfo.Waiting::reason).orElse("")) {
+            case Failed.RETRY_AFTER ->
+                "An event that waits at its consumer's request, or for its tenant, is " + seconds + " old.";
+            case RequestedWaits.CIRCUIT_OPEN ->
+                "An event that waits for its consumer to recover is " + seconds + " old.";
+            case "" ->
+                "The oldest pending event, " + new EventReader(sql).knownId(oldest) + ", is " + seconds + " old.";
+            default -> "The waiting event " + new EventReader(sql).knownId(oldest) + " is " + seconds + " overdue.";
+        };
+    }
+
+    private Verdict unregistered(String channel, boolean empty) {
+        ConsumerPause pause = stopped.get(channel);
+        return pause != null && empty
+                ? paused(pause)
+                : new Verdict(State.UNSERVED, "No relay has registered this channel.");
     }
 
     private Verdict verdict(
-            String channel,
-            @Nullable Registration registration,
-            Optional<String> lateness,
-            Count quarantined,
-            Count blocked)
+            String channel, Registration registration, Optional<String> lateness, Count quarantined, Count blocked)
             throws SQLException {
-        if (registration == null) {
-            return new Verdict(State.UNSERVED, "No relay has registered this channel.");
-        }
         if (registration.pausedSince() != null) {
             return new Verdict(State.PAUSED, pause(channel, registration.pausedSince()));
         }
         ConsumerPause pause = stopped.get(channel);
         if (pause != null) {
-            return new Verdict(
-                    State.PAUSED,
-                    "The consumer '" + pause.consumer() + "' was paused at "
-                            + pause.since().truncatedTo(ChronoUnit.SECONDS) + " by " + pause.actor() + ": "
-                            + pause.reason());
+            return paused(pause);
         }
         if (registration.external()) {
             return new Verdict(State.EXTERNAL, "An external reader publishes this channel.");
         }
+        ChannelWaits waits = ChannelWaits.read(sql, now, channel, registration.shards());
         if (lateness.isPresent()) {
-            return new Verdict(State.LAGGING, lateness.get());
+            return new Verdict(State.LAGGING, lateness.get(), waits);
         }
-        Map<String, Long> kinds = scheduledKinds(channel, registration.shards());
-        Optional<String> stuck = firstOld(channel, registration.shards(), kinds, STORE_FAILURE)
-                .map(id -> " Event " + id + " is retried without limit, because the outbox's tables fail for it."
-                        + " Another session may hold its inbox key.");
-        Optional<String> slow = firstOld(channel, registration.shards(), kinds, Failed.RUNNING)
-                .map(id -> " Event " + id + " is over a minute old, and in a slow call.");
-        String notes = stuck.orElse("")
-                + slow.orElse("")
-                + note("Events in slow calls", kinds.get(Failed.RUNNING))
-                + note(
-                        "Events waiting at their consumer's request or for an unavailable tenant",
-                        kinds.get(Failed.RETRY_AFTER))
-                + note("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE))
-                + note("Events whose tenant has another store, or no known one", kinds.get(Failed.WRONG_STORE));
-        return quarantined.value() + blocked.value() > 0
-                        || stuck.isPresent()
-                        || kinds.containsKey(Failed.UNKNOWN_TYPE)
-                        || kinds.containsKey(Failed.WRONG_STORE)
+        return quarantined.value() + blocked.value() > 0 || waits.degraded()
                 ? new Verdict(
                         State.DEGRADED,
-                        "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + "." + notes)
-                : new Verdict(State.OK, "No event is late, blocked or quarantined." + notes);
+                        "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + ".",
+                        waits)
+                : new Verdict(State.OK, "", waits);
     }
 
-    private static String note(String label, @Nullable Long count) {
-        return count == null ? "" : " " + label + ": " + count + ".";
-    }
-
-    /** Counts by error kind, among the first events that have a due time. */
-    private Map<String, Long> scheduledKinds(String channel, int shards) throws SQLException {
-        Map<String, Long> kinds = new HashMap<>();
-        sql.forEach(
-                row -> kinds.put(row.getString("error_kind"), row.getLong("total")),
-                "SELECT error_kind, COUNT(*) AS total FROM (SELECT error_kind FROM " + waitingIn(shards)
-                        + " AND available_at >= ?" + sql.syntax().limit(Scans.CAP)
-                        + ") w WHERE error_kind IS NOT NULL GROUP BY error_kind",
-                channel,
-                now.minus(MAX_LAG));
-        return kinds;
-    }
-
-    /** A waiting event with this kind of error that is over a minute old, among the events that {@code kinds} counts. */
-    private Optional<UUID> firstOld(String channel, int shards, Map<String, Long> kinds, String kind)
-            throws SQLException {
-        if (!kinds.containsKey(kind)) {
-            return Optional.empty();
-        }
-        return sql.first(
-                row -> sql.uuid(row, "id"),
-                "SELECT id FROM (SELECT id, error_kind, occurred_at FROM " + waitingIn(shards)
-                        + " AND available_at >= ?"
-                        + sql.syntax().limit(Scans.CAP)
-                        + ") w WHERE error_kind = ? AND occurred_at < ? ORDER BY occurred_at"
-                        + sql.syntax().limit(1),
-                channel,
-                now.minus(MAX_LAG),
-                kind,
-                now.minus(MAX_LAG));
-    }
-
-    private static String waitingIn(int shards) {
-        String all = IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
-        return "outbox_waiting WHERE channel = ? AND shard IN (" + all + ")";
+    private static Verdict paused(ConsumerPause pause) {
+        return new Verdict(
+                State.PAUSED,
+                "The consumer '" + pause.consumer() + "' was paused at "
+                        + pause.since().truncatedTo(ChronoUnit.SECONDS) + " by " + pause.actor() + ": "
+                        + pause.reason());
     }
 
     /** The audit entry may have expired. Refused pauses have a detail. */

@@ -3,20 +3,29 @@ package org.eeoutbox.jpa.store.backlog;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.spi.OutboxStore.Failed;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the events that wait because their consumer has asked for that. No index has the error kind, so the search is
- * limited.
+ * Finds the events that wait because their consumer has asked for that, or because its circuit breaker is open. Neither uses
+ * an attempt. No index has the error kind, so the search is limited.
  *
  * <p>A wait's age counts from when its event was fired or parked, also for a scheduled event. It is taken from the 1,000
  * waiting events of each shard that are due next.
  */
 public final class RequestedWaits {
 
+    /** The error kind of a parked event that waits while its consumer's circuit breaker is open. */
+    public static final String CIRCUIT_OPEN = "circuit-open";
+
     /** So many of a shard's events with a due time are examined, the earliest first. */
     private static final int EXAMINED = 1_000;
 
     private RequestedWaits() {}
+
+    /** Whether an error kind is that of such a wait. */
+    public static boolean includes(@Nullable String kind) {
+        return Failed.RETRY_AFTER.equals(kind) || CIRCUIT_OPEN.equals(kind);
+    }
 
     /**
      * The FROM and WHERE clauses for those of one shard, with the columns {@code id} and {@code occurred_at}. The channel is the
@@ -25,7 +34,7 @@ public final class RequestedWaits {
     public static String in(Syntax syntax, int shard) {
         return " FROM (SELECT id, occurred_at, reason, error_kind FROM outbox_waiting WHERE channel = ? AND shard = "
                 + shard + " AND available_at IS NOT NULL ORDER BY channel, shard, available_at, position"
-                + syntax.limit(EXAMINED) + ") n WHERE reason = '" + Waiting.RETRY + "' AND error_kind = '"
-                + Failed.RETRY_AFTER + "'";
+                + syntax.limit(EXAMINED) + ") n WHERE reason = '" + Waiting.RETRY + "' AND error_kind IN ('"
+                + Failed.RETRY_AFTER + "', '" + CIRCUIT_OPEN + "')";
     }
 }

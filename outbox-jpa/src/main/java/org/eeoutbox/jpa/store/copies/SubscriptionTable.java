@@ -35,8 +35,19 @@ public record SubscriptionTable(Sql sql) {
      *
      * @param running whether a node has reported it lately
      * @param bypassed whether a running node has since reported its channel without it, and so does not wait for its pause
+     * @param seenAt when it was last reported
      */
-    public record Row(Subscription subscription, boolean running, boolean bypassed, Optional<ConsumerPause> pause) {
+    public record Row(
+            Subscription subscription,
+            boolean running,
+            boolean bypassed,
+            Optional<ConsumerPause> pause,
+            Instant seenAt) {
+
+        /** Whether one deployment is known to have both consumers, since a node reports all its own with one time. */
+        public boolean isDeployedWith(Row other) {
+            return seenAt.equals(other.seenAt);
+        }
 
         /** The channels that no relay claims because of its pause. */
         public Set<String> stoppedChannels() {
@@ -93,7 +104,8 @@ public record SubscriptionTable(Sql sql) {
                 seen.isAfter(recent),
                 channelSeen.isAfter(recent) && channelSeen.isAfter(seen.plus(SAME_REPORT)),
                 Optional.ofNullable(sql.instant(row, "paused_since"))
-                        .map(since -> new ConsumerPause(channel, consumer, since, actor, reason)));
+                        .map(since -> new ConsumerPause(channel, consumer, since, actor, reason)),
+                seen);
     }
 
     /** Returns false if it is paused already. */

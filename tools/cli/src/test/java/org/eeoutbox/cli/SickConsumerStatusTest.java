@@ -1,0 +1,232 @@
+package org.eeoutbox.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.UUID;
+import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What status and doctor say while billing is sick or paused. It shares the local channel orders with shipping, and both park. */
+class SickConsumerStatusTest {
+
+    private static final String BILLING = "orders@billing";
+    private static final String SHIPPING = "orders@shipping";
+    private static final String ORIGINAL = "{\"ce.id\":\"order-4711\"}";
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+    private Sql sql;
+
+    @BeforeEach
+    void deploy() throws SQLException {
+        sql = Sql.verbatim(DriverManager.getConnection(url, "sa", "secret"));
+        run("schema migrate");
+        sql.update(
+                "INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1), (?, 1), (?, 1)", BILLING, SHIPPING);
+        sql.update("INSERT INTO outbox_shard (channel, shard) SELECT channel, 0 FROM outbox_channel");
+        sql.update("INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at) VALUES"
+                + " ('orders', 'billing', TRUE, TRUE, NOW()), ('orders', 'shipping', TRUE, TRUE, NOW())");
+        sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " SELECT channel, consumer, TRUE, seen_at FROM outbox_subscription");
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        sql.connection().close();
+    }
+
+    @Test
+    void aStarvedConsumerLagsWithItsChannelAndKeepsItsOwnCounts() throws SQLException {
+        pending("orders", 104, 600);
+        waiting("orders", 700, "running", "running", "Billing.charge has been running for 55 s.");
+        waiting(BILLING, 5, "retry", "CallTimeoutException", "Billing.charge: timed out");
+
+        JsonObject shipping = status(SHIPPING);
+        assertThat(shipping.getString("state")).isEqualTo("lagging");
+        assertThat(shipping.getString("reason"))
+                .startsWith("Its channel 'orders' is behind, with 104 pending and 1 waiting")
+                .contains("Billing.charge has been running for 55 s.", "parked for the consumer 'billing': 1")
+                .doesNotContain("No event is late");
+        assertThat(shipping.getJsonObject("pending").getInt("value")).isZero();
+        assertThat(shipping.getInt("lagSeconds")).isZero();
+        assertThat(reason("orders")).contains("Billing.charge has been running", "parked for the consumer 'billing'");
+        assertThat(reason(BILLING)).contains("retried after CallTimeoutException: 1");
+        assertThat(run("status").out()).containsPattern("orders +shipping +lagging .*consumer 'billing': 1");
+    }
+
+    @Test
+    void doctorReportsALocalBacklogOnceAndSuspectsNoBroker() throws SQLException {
+        pending("orders", 104, 600);
+
+        assertThat(run("doctor").out())
+                .contains("Channel 'orders': ", "pause")
+                .doesNotContain("broker", "Channel 'orders@");
+
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE");
+        assertThat(run("doctor").out()).contains("reaches the broker");
+    }
+
+    @Test
+    void aBacklogIsNamedBeforeItIsAMinuteOld() throws SQLException {
+        pending("orders", 104, 15);
+
+        assertThat(reason(SHIPPING)).contains("104 pending").doesNotContain("No event is late");
+        assertThat(reason("orders")).contains("104 pending").doesNotContain("No event is late");
+    }
+
+    @Test
+    void aCallThatHangsIsNamedAlthoughNothingIsPending() throws SQLException {
+        waiting("orders", 600, "running", "running", "Billing.charge has been running for 599 s.");
+
+        assertThat(status(SHIPPING).getString("state")).isEqualTo("lagging");
+        assertThat(reason(SHIPPING)).contains("Billing.charge");
+        assertThat(reason("orders")).contains("Billing.charge").doesNotContain("No event is late");
+    }
+
+    @Test
+    void aConsumerThatIsGoneOrWhoseChannelIsReadExternallyDoesNotLag() throws SQLException {
+        pending("orders", 1, 600);
+        sql.update("UPDATE outbox_subscription SET seen_at = DATEADD(DAY, -1, NOW()) WHERE consumer = 'billing'");
+        assertThat(status(BILLING).getString("state")).isEqualTo("ok");
+
+        sql.update("UPDATE outbox_channel SET " + Publisher.SWITCH + " WHERE channel = 'orders'");
+        assertThat(status(SHIPPING).getString("state")).isEqualTo("ok");
+    }
+
+    @Test
+    void aConsumerOfAPausedChannelSaysSo() {
+        run("pause orders --reason maintenance");
+
+        assertThat(reason(SHIPPING)).startsWith("Its channel 'orders' is paused");
+        assertThat(status(SHIPPING).getString("state")).isEqualTo("ok");
+    }
+
+    @Test
+    void nothingIsPromisedAboutEventsInABroker() throws SQLException {
+        assertThat(reason(SHIPPING)).isEqualTo("No event is late, blocked or quarantined.");
+
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE");
+        assertThat(reason(SHIPPING)).startsWith("No parked event is late").contains("broker");
+    }
+
+    @Test
+    void anOpenCircuitBreakerIsNamedAndItsEventsAge() throws SQLException {
+        String open = "circuit breaker is open, so its events use no attempts and resume by themselves";
+        waiting(BILLING, 0, "retry", "circuit-open", "Billing.charge: down");
+        assertThat(status(BILLING).getString("state")).isEqualTo("degraded");
+        assertThat(reason(BILLING)).contains(open);
+
+        sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -1, NOW())");
+        assertThat(status(BILLING).getString("state")).isEqualTo("lagging");
+        assertThat(status(BILLING).getInt("lagSeconds")).isGreaterThanOrEqualTo(3_600);
+        assertThat(reason(BILLING)).contains(open).doesNotContain("request", "overdue");
+        assertThat(run("doctor").out()).contains(open);
+        assertThat(run("find --state waiting").out()).contains("circuit-open until");
+    }
+
+    @Test
+    void anEventThatWaitsWithoutUsingAttemptsCanBeRepaired() throws SQLException {
+        for (String kind : new String[] {"circuit-open", "retry-after"}) {
+            UUID id = waiting(BILLING, 0, "retry", kind, "Billing.charge: down");
+
+            assertThat(run("repair --yes --reason r --set-header a=b " + id).out())
+                    .contains("was repaired");
+        }
+    }
+
+    @Test
+    void aLateParkedEventIsNamedByItsOwnId() throws SQLException {
+        pending(BILLING, 1, 600);
+        assertThat(reason(BILLING)).contains("The oldest pending event, order-4711, is");
+
+        sql.update("DELETE FROM outbox_event");
+        UUID copy = waiting(BILLING, 600, "running", "running", "Billing.charge has been running for 9 s.");
+        assertThat(reason(BILLING)).contains("order-4711").doesNotContain(copy.toString());
+
+        sql.update("UPDATE outbox_waiting SET reason = 'retry', error_kind = 'Down', available_at = occurred_at");
+        assertThat(reason(BILLING)).contains("The waiting event order-4711 is");
+    }
+
+    @Test
+    void aPauseThatLeavesEventsInTheBrokerShowsInStatusAndDoctor() throws SQLException {
+        sql.update("DELETE FROM outbox_shard WHERE channel <> 'orders'");
+        sql.update("DELETE FROM outbox_channel WHERE channel <> 'orders'");
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE, parks = FALSE");
+        run("pause orders --consumer billing --reason outage");
+
+        assertThat(status(BILLING).getString("state")).isEqualTo("paused");
+        assertThat(reason("orders"))
+                .contains("stay in the broker", "'billing' is paused")
+                .doesNotContain("No event is late");
+        assertThat(run("doctor").out()).contains("The consumer 'billing' was paused", "outboxctl resume");
+
+        run("resume orders --consumer billing --reason back");
+        assertThat(run("status").out()).doesNotContain("billing");
+    }
+
+    @Test
+    void aPauseDoesNotClaimToStopAnotherApplicationsConsumer() throws SQLException {
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE, parks = FALSE");
+        sql.update(
+                "INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
+                        + " SELECT channel, 'crm', FALSE, FALSE, DATEADD(SECOND, -1, seen_at) FROM outbox_subscription LIMIT 1");
+
+        assertThat(run("pause orders --consumer billing --reason outage").out())
+                .contains("these consumers wait too: shipping.", "go on unless it also has 'billing': crm.");
+
+        run("pause orders --consumer crm --reason outage");
+        assertThat(run("resume orders --consumer billing --reason back").out())
+                .contains("It gets the events that it has missed", "unless it also has", "crm")
+                .doesNotContain("waits until");
+    }
+
+    private void pending(String channel, int events, int ageSeconds) throws SQLException {
+        sql.update(
+                "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version, sequence,"
+                        + " content_type, headers, occurred_at) SELECT ?, 0, RANDOM_UUID(), 'order', X, 'placed', 1, 1,"
+                        + " 'text/plain', ?, DATEADD(SECOND, " + -ageSeconds + ", NOW()) FROM SYSTEM_RANGE(1, " + events
+                        + ")",
+                channel,
+                ORIGINAL);
+    }
+
+    private UUID waiting(String channel, int ageSeconds, String reason, String kind, String error) throws SQLException {
+        UUID id = UUID.randomUUID();
+        sql.update(
+                "INSERT INTO outbox_waiting (channel, shard, id, aggregatetype, aggregateid, type, schema_version, sequence,"
+                        + " previous_sequence, content_type, headers, occurred_at, reason, available_at, attempts,"
+                        + " error_kind, error) VALUES (?, 0, ?, 'order', ?, 'placed', 1, 1, 0, 'text/plain', ?,"
+                        + " DATEADD(SECOND, " + -ageSeconds + ", NOW()), ?, DATEADD(HOUR, 1, NOW()), 0, ?, ?)",
+                channel,
+                id,
+                kind,
+                ORIGINAL,
+                reason,
+                kind,
+                error);
+        return id;
+    }
+
+    private String reason(String channel) {
+        return status(channel).getString("reason");
+    }
+
+    private JsonObject status(String channel) {
+        return run("status --output json").json().getJsonArray("channels").getValuesAs(JsonObject.class).stream()
+                .filter(each -> each.getString("name").equals(channel))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No row for " + channel));
+    }
+
+    private Answer run(String command) {
+        return InProcess.run(
+                Map.of("OUTBOX_URL", url, "OUTBOX_USER", "sa", "OUTBOX_PASSWORD", "secret"), command.split(" "));
+    }
+}
