@@ -67,8 +67,9 @@ public interface RelayStatus {
      *
      * @param problem why it cannot publish, if so
      * @param samples the last minutes, oldest first
+     * @param local whether its events go straight to consumers, without a broker
      */
-    record Channel(Optional<String> problem, List<Sample> samples) {}
+    record Channel(Optional<String> problem, List<Sample> samples, boolean local) {}
 
     /**
      * The acks of a few seconds.
@@ -76,7 +77,7 @@ public interface RelayStatus {
      * @param at the end of the interval
      * @param perSecond acked events per second
      * @param lag the longest time from an event's occurrence to its ack, without replays and unordered events, which
-     *     may have been delayed on purpose
+     *     may have been delayed on purpose; zero if nothing was acked
      */
     record Sample(Instant at, double perSecond, Duration lag) {}
 }

@@ -67,17 +67,28 @@ public final class ChannelStates implements RelayListener {
 
     /** Why a channel is dead; empty if it is not. An open breaker says nothing when there is nothing left to send. */
     public Optional<String> trouble(String channel) {
+        return outage(channel).or(() -> silence(channel).map(time -> "no ack for " + time.toSeconds() + " s"));
+    }
+
+    /** The troubles that failed sends have shown. */
+    Optional<String> outage(String channel) {
         State state = states.get(channel);
-        int unanswered = state.unanswered.get();
-        if (state.open && (state.hasWork || unanswered > 0)) {
+        if (state.open && (state.hasWork || state.unanswered.get() > 0)) {
             return Optional.of("unavailable");
         }
         if (state.turnedAway && clock.getAsLong() - state.retryAt < PATIENCE.toNanos()) {
             return Optional.of("destination unavailable");
         }
+        return Optional.empty();
+    }
+
+    /** For how long no send has been acked, if that is unusually long. */
+    Optional<Duration> silence(String channel) {
+        State state = of(channel);
+        int unanswered = state.unanswered.get();
         long silence = clock.getAsLong() - state.progressAt;
         return unanswered > 0 && silence > PATIENCE.toNanos()
-                ? Optional.of("no ack for " + Duration.ofNanos(silence).toSeconds() + " s")
+                ? Optional.of(Duration.ofNanos(silence))
                 : Optional.empty();
     }
 

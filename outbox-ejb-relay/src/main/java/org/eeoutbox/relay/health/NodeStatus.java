@@ -29,7 +29,7 @@ public record NodeStatus(
 
         /** Each channel's problem and recent throughput. */
         public Map<String, RelayStatus.Channel> channels() {
-            return activity.report(vitals::problem);
+            return activity.report(vitals::problem, vitals::isLocal);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 
@@ -63,7 +64,7 @@ final class RelayHealth {
         return verdict;
     }
 
-    /** Ignored security settings and slow calls never make it DOWN, since every other node would have them too. */
+    /** Ignored security settings, stalled consumers and slow calls never make it DOWN, since every other node would have them too. */
     static Verdict channels(NodeStatus node) {
         Verdict verdict = ofRelay(node, Vitals::channels);
         NodeStatus.Consumers consumers = node.consumers();
@@ -75,6 +76,9 @@ final class RelayHealth {
             if (key.isSevere()) {
                 verdict = verdict.with("setting " + key.key(), "has no effect: " + key.advice());
             }
+        }
+        for (StalledConsumer stalled : consumers.blocked()) {
+            verdict = verdict.with("stalled " + stalled.channel(), stalled.reason());
         }
         for (SlowCall call : consumers.slowCalls()) {
             String subject = "consumer " + call.consumer();

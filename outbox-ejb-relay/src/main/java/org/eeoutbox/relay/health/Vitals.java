@@ -12,6 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.Backlog.Standing;
 
@@ -29,6 +31,7 @@ public final class Vitals {
     private final ChannelStates states;
     private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
     private final Function<String, Optional<Standing>> backlog;
+    private final BacklogDetails details;
     private final Surroundings surroundings;
     private final AtomicBoolean probing = new AtomicBoolean();
     private volatile Function<String, Optional<String>> elsewhere = channel -> Optional.empty();
@@ -58,18 +61,21 @@ public final class Vitals {
      * @param settings how it is judged
      * @param states how its channels do
      * @param backlog what stands in a channel, if that is known
+     * @param details describes the channels that are behind
      * @param surroundings time and threads
      */
     public Vitals(
             HealthSettings settings,
             ChannelStates states,
             Function<String, Optional<Standing>> backlog,
+            BacklogDetails details,
             Surroundings surroundings) {
         this.fresh = surroundings.heartbeat().multipliedBy(2);
         this.settings = settings;
         this.pulse = new Pulse(surroundings.heartbeat(), surroundings.nanoClock(), surroundings.suspended());
         this.states = states;
         this.backlog = backlog;
+        this.details = details;
         this.surroundings = surroundings;
         this.probedAt =
                 surroundings.nanoClock().getAsLong() - settings.probePeriod().toNanos();
@@ -150,6 +156,10 @@ public final class Vitals {
         return trouble(channel, Optional.empty()).or(() -> elsewhere.apply(channel));
     }
 
+    boolean isLocal(String channel) {
+        return details.isLocal(channel);
+    }
+
     private void keepProbing() {
         askedAt = surroundings.nanoClock().getAsLong();
         asked = true;
@@ -166,18 +176,21 @@ public final class Vitals {
                 continue;
             }
             Optional<String> trouble = trouble(channel, standing);
-            up &= trouble.isEmpty();
-            data.put(
-                    channel,
-                    trouble.or(() -> elsewhere.apply(channel))
-                            .or(() -> standing.flatMap(this::longWait))
-                            .orElse("works"));
+            // A consumer's parked events wait for that consumer, which is as sick on every other node.
+            up &= trouble.isEmpty() || BacklogDetails.isParking(channel);
+            Optional<String> symptom = trouble.or(() -> elsewhere.apply(channel))
+                    .or(() -> standing.flatMap(known -> longWait(channel, known)))
+                    .or(() -> details.describe(channel, states));
+            String text = Stream.concat(details.cause(channel).stream(), symptom.stream())
+                    .collect(Collectors.joining("; "));
+            data.put(channel, text.isEmpty() ? "works" : text);
         }
         return new Verdict(up || settings.report(), data);
     }
 
     private Optional<String> trouble(String channel, Optional<Standing> standing) {
-        Optional<String> told = states.trouble(channel);
+        // Without a broker, an overdue ack is only a slow call.
+        Optional<String> told = isLocal(channel) ? states.outage(channel) : states.trouble(channel);
         if (told.isPresent()) {
             return told;
         }
@@ -188,10 +201,12 @@ public final class Vitals {
     }
 
     /** Never makes the check DOWN, or one remote service's answer could take every node out of the load balancer. */
-    private Optional<String> longWait(Standing standing) {
+    private Optional<String> longWait(String channel, Standing standing) {
+        // The reading does not tell a parked event's request from an open circuit breaker.
+        String cause = BacklogDetails.isParking(channel) ? "without using attempts" : "at its consumer's request";
         return standing.retryAfterAge()
                 .filter(this::exceedsMaxAge)
-                .map(age -> "an event has waited " + age.toSeconds() + " s at its consumer's request");
+                .map(age -> "an event has waited " + age.toSeconds() + " s " + cause);
     }
 
     private boolean exceedsMaxAge(Duration age) {

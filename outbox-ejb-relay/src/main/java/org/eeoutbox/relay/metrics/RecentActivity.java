@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.relay.RelayStatus;
@@ -34,7 +35,8 @@ public final class RecentActivity implements RelayListener {
     }
 
     /** Reports the completed intervals, and adds the failure behind each channel's problem. */
-    public Map<String, RelayStatus.Channel> report(Function<String, Optional<String>> problems) {
+    public Map<String, RelayStatus.Channel> report(
+            Function<String, Optional<String>> problems, Predicate<String> local) {
         long current = epochMillis.getAsLong() / INTERVAL_MILLIS;
         Map<String, RelayStatus.Channel> report = new TreeMap<>();
         rings.forEach((channel, ring) -> report.put(
@@ -43,7 +45,8 @@ public final class RecentActivity implements RelayListener {
                         problems.apply(channel).map(problem -> problem + outages.getOrDefault(channel, "")),
                         LongStream.range(current - SAMPLES, current)
                                 .mapToObj(ring::sample)
-                                .toList())));
+                                .toList(),
+                        local.test(channel))));
         return report;
     }
 

@@ -21,9 +21,12 @@ import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
+import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
+import org.eeoutbox.relay.health.BacklogDetails;
+import org.eeoutbox.relay.health.BacklogDetails.Isolation;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.health.Vitals;
 import org.eeoutbox.relay.metrics.RecentActivity;
@@ -75,10 +78,27 @@ final class Publishing {
                 channel -> plan.bound(channel).map(BoundChannel::probe).orElse(true),
                 settings.heartbeat(),
                 host::isSuspended);
-        vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, surroundings);
+        var details = new BacklogDetails(plan::isLocal, figures.backlog()::of, this::isolation);
+        vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, details, surroundings);
         vitals.include(stores::trouble);
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
         pace = new Pace(host::nanoTime);
+    }
+
+    private Isolation isolation(String ownChannel) {
+        for (var channel :
+                delivery.map(DeliveryEngine::consumers).orElse(Map.of()).entrySet()) {
+            for (String name : channel.getValue()) {
+                if (Parking.channel(channel.getKey(), name).equals(ownChannel)) {
+                    ConsumerIsolation calls = delivery.orElseThrow().isolation(channel.getKey(), name);
+                    if (calls.isCircuitOpen()) {
+                        return Isolation.CIRCUIT_OPEN;
+                    }
+                    return calls.isDiverted() ? Isolation.DIVERTED : Isolation.NONE;
+                }
+            }
+        }
+        return Isolation.NONE;
     }
 
     private Figures figuresOf(Backlog tables) {

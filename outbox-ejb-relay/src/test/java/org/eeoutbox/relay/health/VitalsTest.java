@@ -52,6 +52,8 @@ class VitalsTest {
                 settings,
                 states,
                 channel -> Optional.of(standing),
+                new BacklogDetails(
+                        channel -> false, channel -> Optional.of(standing), channel -> BacklogDetails.Isolation.NONE),
                 new Vitals.Surroundings(
                         now::get, work -> probing = new Thread(work), probe, Duration.ofSeconds(1), () -> suspended));
     }

@@ -31,7 +31,8 @@ class RecentActivityTest {
     private final RecentActivity activity = new RecentActivity(List.of("orders"), clock::get);
 
     private RelayStatus.Channel report() {
-        return activity.report(channel -> Optional.of("unavailable")).get("orders");
+        return activity.report(channel -> Optional.of("unavailable"), channel -> false)
+                .get("orders");
     }
 
     @Test

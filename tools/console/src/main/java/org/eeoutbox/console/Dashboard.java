@@ -3,6 +3,7 @@ package org.eeoutbox.console;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.eeoutbox.console.Queries.Channels;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.RelayStatus;
+import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerPause;
@@ -23,8 +25,10 @@ import org.eeoutbox.operations.Count;
  * The overview as the pages show it: consumers under their channels, and the counts for the navigation.
  *
  * @param troubled the number of channels and consumers that need attention
+ * @param slowCalls the longest of each consumer on this node
  */
-record Dashboard(List<Group> groups, Count quarantined, int troubled, List<ConsumerPause> pauses) {
+record Dashboard(
+        List<Group> groups, Count quarantined, int troubled, List<ConsumerPause> pauses, List<SlowCall> slowCalls) {
 
     /**
      * A channel and its consumers.
@@ -34,6 +38,7 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
      * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
      * @param stalled whether its messages from a broker make no progress on this node
      * @param held whether the channel is stopped only because one of its consumers is paused
+     * @param anyPaused whether one of its consumers is paused
      */
     record Group(
             String channel,
@@ -42,7 +47,8 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
             List<Row> rows,
             boolean behind,
             boolean stalled,
-            boolean held) {}
+            boolean held,
+            boolean anyPaused) {}
 
     /**
      * A consumer.
@@ -110,13 +116,22 @@ record Dashboard(List<Group> groups, Count quarantined, int troubled, List<Consu
                     behind,
                     overview.stalledConsumers().stream()
                             .anyMatch(each -> each.channel().equals(channel)),
-                    own.isPresent() && isHeld(own.get().status(), rows)));
+                    own.isPresent() && isHeld(own.get().status(), rows),
+                    rows.stream().anyMatch(row -> row.pause().isPresent())));
         });
         return new Dashboard(
                 groups,
                 Counts.sum(overview.channels(), ChannelStatus::quarantined),
                 troubled.size(),
-                overview.pausedConsumers());
+                overview.pausedConsumers(),
+                longestOfEachConsumer(overview.slowCalls()));
+    }
+
+    /** The node lists the longest calls first. */
+    private static List<SlowCall> longestOfEachConsumer(List<SlowCall> calls) {
+        Map<String, SlowCall> longest = new LinkedHashMap<>();
+        calls.forEach(call -> longest.putIfAbsent(Parking.channel(call.channel(), call.consumer()), call));
+        return List.copyOf(longest.values());
     }
 
     /** Each channel's consumers, by the name of their parking channel. That may be shortened, so a registered name comes first. */

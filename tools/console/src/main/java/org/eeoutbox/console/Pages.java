@@ -71,6 +71,7 @@ final class Pages implements Frontend {
             }
             if (result instanceof Queries.Channels overview) {
                 html.put("chartData", JsonText.write(overview));
+                html.put("lagData", JsonText.write(LagPoint.byChannel(overview)));
                 html.put("dashboard", dashboards.put(storeName(in), overview));
             } else {
                 countTrouble(store, in);

@@ -42,6 +42,7 @@ record Queries(Backend backend) {
             Map<String, List<String>> consumers,
             List<ConsumerPause> pausedConsumers,
             List<StalledConsumer> stalledConsumers,
+            List<SlowCall> slowCalls,
             List<IncomingSummary> incoming,
             Optional<List<StoreSummary>> stores) {}
 
@@ -164,6 +165,7 @@ record Queries(Backend backend) {
                 backend.inspection.consumersByChannel(),
                 backend.inspection.pausedConsumers(),
                 backend.relay.stalledConsumers(),
+                backend.relay.slowCalls(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
                 StoreSummary.all(backend.relay));
     }

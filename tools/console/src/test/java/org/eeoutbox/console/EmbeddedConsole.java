@@ -36,6 +36,7 @@ abstract class EmbeddedConsole {
     static final Map<String, String> REASON = Map.of("reason", Tables.MARKUP);
     private static volatile List<StalledConsumer> stalled = List.of();
     private static volatile List<IncomingStatus> incoming = List.of();
+    private static volatile Map<String, RelayStatus.Channel> relayed = Map.of();
     private static volatile Optional<String> problem = Optional.of(Tables.MARKUP);
 
     @BeforeEach
@@ -120,6 +121,11 @@ abstract class EmbeddedConsole {
         incoming = List.of(channels);
     }
 
+    /** Replaces the node's one channel. */
+    static void relay(Map<String, RelayStatus.Channel> channels) {
+        relayed = channels;
+    }
+
     static void letTheNodePublish() {
         problem = Optional.empty();
     }
@@ -128,6 +134,7 @@ abstract class EmbeddedConsole {
     void resetNode() {
         stall();
         receive();
+        relay(Map.of());
         problem = Optional.of(Tables.MARKUP);
     }
 
@@ -166,7 +173,9 @@ abstract class EmbeddedConsole {
         @Override
         public Map<String, Channel> channels() {
             var sample = new Sample(Instant.EPOCH, 0.2, Duration.ofMillis(7));
-            return Map.of(Tables.MARKUP, new Channel(problem, List.of(sample)));
+            return relayed.isEmpty()
+                    ? Map.of(Tables.MARKUP, new Channel(problem, List.of(sample), /* local= */ false))
+                    : relayed;
         }
 
         @Override

@@ -75,6 +75,8 @@ final class Tables {
                 channel,
                 consumer,
                 parks);
+        // A node reports all its consumers with one time.
+        sql("UPDATE outbox_subscription SET seen_at = NOW() WHERE channel = ?", channel);
     }
 
     /** Turns the blocked aggregate's events into parked ones. */
@@ -107,6 +109,11 @@ final class Tables {
 
     void addPending() {
         insert("event", UUID.randomUUID(), "sequence", "NULL");
+    }
+
+    /** As after a pause: the relay has not yet moved them behind the block. */
+    void addPendingSuccessors(int count) {
+        IntStream.range(4, 4 + count).forEach(i -> insert("event", UUID.randomUUID(), "sequence", "" + i));
     }
 
     void schedule(String due) {

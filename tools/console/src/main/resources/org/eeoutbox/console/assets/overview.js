@@ -26,14 +26,15 @@ function createChart(element, lines, data) {
     axes: [{ ...axis, size: 30, space: 70, values: (_chart, times) => times.map((time) => clock(time).slice(0, 5)), incrs: [60, 120] }, axis],
     series: [
       { label: "Time", value: (_chart, time) => (time ? clock(time) : "now") },
-      ...lines.map(({ label, color, dash }) => ({
+      ...lines.map(({ label, color, dash, gaps }) => ({
         label,
         dash,
         stroke: color,
         fill: dash ? undefined : `${color}22`,
         width: 2,
-        spanGaps: true,
-        points: { show: Boolean(dash), size: 4 },
+        spanGaps: Boolean(dash),
+        // A value between two gaps has no line.
+        points: { show: Boolean(dash || gaps), size: 4 },
         value: (chart, value, series, index) => (index == null ? chart.data?.[series]?.at(-1) : value) ?? "–",
       })),
     ],
@@ -54,7 +55,9 @@ function plot(id, times, lines) {
   charts.get(id).chart.setLegend({ idx: null });
 }
 
-function draw(overview) {
+function draw(data) {
+  const overview = JSON.parse(data.overview);
+  const lags = JSON.parse(data.lags);
   const channels = overview.channels.map((channel, index) => ({ ...channel, color: COLORS[index % COLORS.length] }));
   const relayed = channels.filter((channel) => channel.node);
   const end = Math.floor(Date.parse(relayed[0]?.node.samples.at(-1).at ?? overview.at) / REFRESH_MILLIS);
@@ -64,16 +67,16 @@ function draw(overview) {
 
   // Most consumers have no parked events, and would fill the legend with flat lines.
   const shown = relayed.filter(({ status, node }) => !status.name.includes("@") || node.samples.some((sample) => sample.perSecond));
-  const sampled = (figure) =>
-    shown.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample[figure]) }));
+  const rates = shown.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample.perSecond) }));
+  const acked = shown.map(({ status, color }) => ({ label: title(status), color, gaps: true, values: lags[status.name].map(({ lag }) => lag ?? null) }));
   const pending = channels.map(({ status, color }) => ({
     label: `${title(status)}, pending`,
     color,
     dash: [5, 5],
     values: times.map((time) => pendingAges.get(time)?.get(status.name) ?? null),
   }));
-  plot("throughput", times, sampled("perSecond"));
-  plot("lag", times, [...sampled("lag"), ...pending.filter((line) => line.values.some(Boolean))]);
+  plot("throughput", times, rates);
+  plot("lag", times, [...acked, ...pending.filter((line) => line.values.some(Boolean))]);
 }
 
 // Keeps the focus, and how far the tables are scrolled.
@@ -93,7 +96,7 @@ async function update() {
     throw new Error(`The response (${response.status}) is not the overview`);
   }
   ["navigation", "notices", "live"].forEach((id) => replace(byId(id), page.getElementById(id)));
-  draw(JSON.parse(byId("live").dataset.overview));
+  draw(byId("live").dataset);
 }
 
 async function refresh() {
@@ -115,5 +118,5 @@ function fit() {
 
 addEventListener("resize", fit);
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", fit);
-draw(JSON.parse(byId("live").dataset.overview));
+draw(byId("live").dataset);
 setTimeout(refresh, REFRESH_MILLIS);

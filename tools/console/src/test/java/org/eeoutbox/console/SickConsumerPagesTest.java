@@ -1,0 +1,89 @@
+package org.eeoutbox.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.eeoutbox.internal.relay.RelayStatus.Channel;
+import org.eeoutbox.internal.relay.RelayStatus.Sample;
+import org.junit.jupiter.api.Test;
+
+/** What the pages say while a consumer hangs, is down or is paused. */
+class SickConsumerPagesTest extends EmbeddedConsole {
+
+    @Test
+    void onlyAChannelWithABrokerSuggestsCheckingIt() {
+        assertThat(VIEWER.get("").text()).contains("Check the broker");
+
+        relay(Map.of(Tables.MARKUP, new Channel(Optional.of("unavailable"), List.of(), /* local= */ true)));
+
+        assertThat(VIEWER.get("").text()).contains("on this node: unavailable.").doesNotContain("the broker");
+    }
+
+    @Test
+    void theOverviewNamesTheSlowCall() {
+        assertThat(VIEWER.get("").html().select("#notices").text())
+                .contains(Tables.MARKUP + " on " + Tables.MARKUP + " is slow on this node")
+                .contains("Mailer.send has been running for 75 s");
+    }
+
+    @Test
+    void theLagLineHasAGapWhileNothingIsAcked() {
+        List<Sample> samples = List.of(
+                new Sample(Instant.EPOCH, 0.2, Duration.ofSeconds(7)),
+                new Sample(Instant.EPOCH.plusSeconds(5), 0, Duration.ZERO));
+        relay(Map.of(Tables.MARKUP, new Channel(Optional.empty(), samples, /* local= */ true)));
+
+        String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
+
+        assertThat(JsonText.object("lags", points).getJsonArray(Tables.MARKUP).getValuesAs(JsonObject.class))
+                .map(point -> point.containsKey("lag") ? point.getInt("lag") + " s" : "gap")
+                .containsExactly("7 s", "gap");
+    }
+
+    @Test
+    void anOpenCircuitBreakerDoesNotReadAsARequest() {
+        TABLES.postpone("retry", "circuit-open");
+        TABLES.park("orders@billing", "1");
+
+        for (String page : List.of("", "event?id=" + Tables.POISON)) {
+            assertThat(VIEWER.get(page).text())
+                    .contains("circuit breaker is open", "use no attempts and resume by themselves")
+                    .doesNotContain("request", "has asked");
+        }
+    }
+
+    @Test
+    void eventsThatArePendingBehindABlockAreCounted() {
+        TABLES.addPendingSuccessors(3);
+        TABLES.addPending();
+
+        assertThat(OPERATOR.get("event?id=" + Tables.POISON).text()).contains("Events waiting behind it: 4.");
+        assertThat(OPERATOR.get(url(Query.TIMELINE)).text()).contains("Events waiting behind it: 4.");
+        for (Action action : List.of(Action.DISCARD, Action.SKIP)) {
+            assertThat(OPERATOR.api(
+                                    action.path(),
+                                    valid(action).with("dryRun", "true").values())
+                            .body())
+                    .contains("events unblocked: 4.");
+        }
+    }
+
+    @Test
+    void aConsumerWithoutParkingIsShownToWaitForAPausedOne() {
+        TABLES.subscribe("refunds", "mail", false);
+        TABLES.subscribe("refunds", "audit", false);
+        TABLES.sql("UPDATE outbox_subscription SET is_local = FALSE");
+        TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW() WHERE consumer = 'mail'");
+
+        assertThat(VIEWER.get("")
+                        .html()
+                        .select(".consumer:has(th:contains(audit))")
+                        .text())
+                .contains("waits while another consumer of its application is paused");
+    }
+}
