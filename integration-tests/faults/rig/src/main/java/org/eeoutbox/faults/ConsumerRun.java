@@ -35,6 +35,7 @@ final class ConsumerRun {
     private final OnCall onCall;
     private final EffectTable effects;
     private final long earlierAssignments;
+    private Verdict ofOutage = Verdict.NOTHING;
 
     ConsumerRun(Cluster cluster, Plan plan, String name, OutboxOperations operations) {
         this.cluster = cluster;
@@ -60,9 +61,14 @@ final class ConsumerRun {
         return count;
     }
 
-    void start() throws SQLException {
+    /** Returns when the clients and the faults can begin. */
+    void start() throws SQLException, InterruptedException {
         new Tables(cluster.dataSource()).open(probes.accounts());
         cluster.downstream().respondWith(script);
+        ServiceOutage.Kind outage = cluster.consumers().outage();
+        if (outage != null) {
+            ofOutage = new OutageWatch(cluster, name, probes, script.service()).carryOut(outage);
+        }
         onCall.start();
     }
 
@@ -132,7 +138,7 @@ final class ConsumerRun {
                 new Evidence(due, rows, onCall.resolutions(), onCall.quarantined(), script.misbehavedKeys());
         List<Verdict.Finding> findings = new ArrayList<>(EffectChecker.check(evidence));
         findings.addAll(staleWrites(history.deliveries(), all));
-        Verdict verdict = new Verdict(0, 0, 0, rows.size(), findings, exercised);
+        Verdict verdict = new Verdict(0, 0, 0, rows.size(), findings, exercised).plus(ofOutage);
         Set<String> ordered = due.stream().filter(Due::ordered).map(Due::key).collect(Collectors.toSet());
         Integer batchSize = cluster.consumers().batchSize();
         return batchSize == null ? verdict : verdict.plus(BatchChecker.check(all, ordered, batchSize));

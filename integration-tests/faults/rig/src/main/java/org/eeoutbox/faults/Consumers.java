@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param batchSize null for the default
  * @param onFailure {@code retry}, or {@code park} or its older spelling {@code quarantine}; null for the default
  * @param mirror whether a third consumer runs without the inbox
+ * @param outage how the outage of shipping's service begins; null if runs have none
  */
 @NullMarked
 record Consumers(
@@ -29,9 +30,10 @@ record Consumers(
         @Nullable Integer concurrency,
         @Nullable Integer batchSize,
         @Nullable String onFailure,
-        boolean mirror) {
+        boolean mirror,
+        ServiceOutage.@Nullable Kind outage) {
 
-    static final Consumers NONE = new Consumers(false, null, null, null, false);
+    static final Consumers NONE = new Consumers(false, null, null, null, false, null);
 
     static final String BILLING = "billing";
     static final String SHIPPING = "shipping";
@@ -53,6 +55,11 @@ record Consumers(
 
     boolean parkEvents() {
         return "park".equals(onFailure) || "quarantine".equals(onFailure);
+    }
+
+    /** On each node. A local channel has the relay's two workers by default. */
+    int callsAtOnce() {
+        return concurrency != null ? concurrency : local ? 2 : 1;
     }
 
     /** Whether other aggregates have to go on. By default, a broker's channel processes one event at a time. */

@@ -62,6 +62,9 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--on-failure", description = "Their failure policy: retry, park.")
     private String onFailure;
 
+    @Option(names = "--outage", description = "Begin each run with an outage of one consumer's service: fails, hangs.")
+    private String outage;
+
     @Option(names = "--connector", description = "The Kafka connector: smallrye-kafka, outbox-kafka.")
     private String connector;
 
@@ -154,7 +157,10 @@ public final class Faults implements Callable<Integer> {
         if (withoutInbox && !broker.equals("kafka")) {
             throw new ParameterException(spec.commandLine(), "--without-inbox needs --broker kafka");
         }
-        Consumers consumers = new Consumers(isLocal(), concurrency, batchSize, onFailure, withoutInbox);
+        Consumers consumers = new Consumers(isLocal(), concurrency, batchSize, onFailure, withoutInbox, outage());
+        if (outage != null && !consumers.parkEvents()) {
+            throw new ParameterException(spec.commandLine(), "--outage needs --on-failure park");
+        }
         if (soak != null && consumers.areDeployed()) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -162,6 +168,15 @@ public final class Faults implements Callable<Integer> {
                             + " and --without-inbox");
         }
         return consumers;
+    }
+
+    private ServiceOutage.Kind outage() {
+        if (outage == null) {
+            return null;
+        }
+        return ServiceOutage.Kind.named(outage)
+                .orElseThrow(() -> new ParameterException(
+                        spec.commandLine(), "--outage takes fails or hangs, not '" + outage + "'"));
     }
 
     private boolean isLocal() {

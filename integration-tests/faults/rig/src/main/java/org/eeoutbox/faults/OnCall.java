@@ -102,7 +102,7 @@ final class OnCall {
         if (stalled || !cluster.consumers().areIsolated()) {
             due.forEach(Incident::resolve);
         } else if (!due.isEmpty()) {
-            probeKeys = probes.fire();
+            probeKeys = probes.fire(probes.accounts());
             probed = probeKeys.isEmpty() ? List.of() : due;
             movedAt = System.nanoTime();
         }

@@ -21,6 +21,7 @@ final class Probes {
     private final List<URI> nodes;
     private final Clients client;
     private final List<Write> writes = new ArrayList<>();
+    private int known = ACCOUNTS;
 
     Probes(String run, List<URI> nodes) {
         this.run = run;
@@ -36,12 +37,18 @@ final class Probes {
         return IntStream.range(0, ACCOUNTS).mapToObj(i -> run + NAME + i).toList();
     }
 
+    /** Names for further accounts, which have had no event. */
+    List<String> newAccounts(int count) {
+        known += count;
+        return IntStream.range(known - count, known).mapToObj(i -> run + NAME + i).toList();
+    }
+
     /** Fires one event per account. Returns their keys, or nothing unless the commit is certain. */
-    List<String> fire() {
+    List<String> fire(List<String> accounts) {
         String id = run + NAME + "-" + writes.size();
         List<Event> events = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        for (String account : accounts()) {
+        for (String account : accounts) {
             String key = id + "-" + events.size();
             String digest = Payloads.digest(Payloads.of(account, key, NAME));
             events.add(new Event(key, new Stream(Workload.LEDGER, account), true, false, digest));

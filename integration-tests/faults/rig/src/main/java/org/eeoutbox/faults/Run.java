@@ -112,7 +112,6 @@ final class Run {
         boolean calm;
         List<Write> writes;
         try (Cleaner cleaner = new Cleaner(cluster.accounts().of(Accounts.NODE), load.history())) {
-            long begun = System.nanoTime();
             cleaner.start();
             operators.start();
             if (consumers != null) {
@@ -120,6 +119,7 @@ final class Run {
                 // Otherwise the backlog grows for as long as a slow machine takes to restart a node.
                 clients.slowDownAfter(plan.length());
             }
+            long begun = System.nanoTime();
             clients.start();
             disturbance.happen();
             Thread.sleep(Math.max(0, plan.length().toMillis() - (System.nanoTime() - begun) / 1_000_000));

@@ -1,5 +1,6 @@
 package org.eeoutbox.faults;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class Script implements Downstream.Responder {
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
     private final long begun = System.nanoTime();
     private final Set<String> failedInOutage = ConcurrentHashMap.newKeySet();
+    private final ServiceOutage service = new ServiceOutage(Duration.ofSeconds(2));
     private volatile boolean outage;
 
     /** One event at one consumer. */
@@ -50,6 +52,11 @@ final class Script implements Downstream.Responder {
         this.repairable = repairable;
     }
 
+    /** While it is down, all of shipping's calls fail, also those with probes. */
+    ServiceOutage service() {
+        return service;
+    }
+
     /** During an outage, shipping throws on all events that it would otherwise process, except probes. */
     void startOutage() {
         failedInOutage.clear();
@@ -70,6 +77,10 @@ final class Script implements Downstream.Responder {
         log.add((System.nanoTime() - begun) / 1_000_000 + " ms " + call + " " + planned.kind());
         if (!call.account().startsWith(run)) {
             return Downstream.SUCCEED;
+        }
+        if (call.consumer().equals(Consumers.SHIPPING) && service.fails()) {
+            misbehaved.put(new Subject(call.consumer(), call.key()), Kind.THROW);
+            return Kind.THROW.word();
         }
         if (planned.kind() == Kind.NONE) {
             return respondToHealthy(call);

@@ -37,7 +37,7 @@ record Verdict(
         EFFECT_REPEATED,
         /** Its consumer has done it in another order than the events came in. */
         EFFECT_MISORDERED,
-        /** While it hung or failed, healthy aggregates did not take effect. */
+        /** While it hung or failed, healthy aggregates or consumers did not take effect. */
         STALLED,
         /** A transaction has more events than it may, or the run has not exercised batches. */
         WRONG_BATCHES

@@ -3,6 +3,7 @@ package org.eeoutbox.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -59,6 +60,22 @@ class ScriptTest {
         assertThat(response).isNotDone();
         script.unresolved().forEach(Incident::resolve);
         assertThat(response.get()).isEqualTo("succeed");
+    }
+
+    @Test
+    void anOutageHoldsOnlyShippingsCallsAndThenFailsThem() throws Exception {
+        Call shipping = new Call(Consumers.SHIPPING, "s-probe0", "s-1", true, false);
+        script.service().hang();
+        FutureTask<String> response = new FutureTask<>(() -> script.respond(shipping));
+        new Thread(response).start();
+        await().until(() -> script.service().calls() == 1);
+        assertThat(script.respond(new Call(Consumers.BILLING, "s-probe0", "s-1", true, false)))
+                .isEqualTo("succeed");
+        assertThat(response).isNotDone();
+        script.service().failFor(Duration.ZERO);
+        assertThat(response.get()).isEqualTo("throw");
+        assertThat(script.respond(shipping)).isEqualTo("succeed");
+        assertThat(script.misbehavedKeys()).containsExactly("s-1");
     }
 
     @Test
