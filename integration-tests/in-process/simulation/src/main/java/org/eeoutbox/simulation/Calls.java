@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.simulation.oracle.Consumer;
@@ -51,6 +52,7 @@ final class Calls {
 
     private final long seed;
     private final Tables tables;
+    private final Service service;
     private final double poisonRate;
     private final double failureRate;
     private final double hangRate;
@@ -60,11 +62,13 @@ final class Calls {
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
     private final Set<Event> fixed = ConcurrentHashMap.newKeySet();
     private final Map<Event, List<Scripted>> scripts = new ConcurrentHashMap<>();
+    private final Map<Event, Consumer> poisons = new ConcurrentHashMap<>();
     private volatile boolean healthy;
 
-    Calls(long seed, Tables tables) {
+    Calls(long seed, Tables tables, Service service) {
         this.seed = seed;
         this.tables = tables;
+        this.service = service;
         Dice dice = new Dice(seed, "consumers");
         poisonRate = dice.of(0.0, 0.15, 0.15, 0.4);
         failureRate = dice.of(0.0, 0.1, 0.3);
@@ -74,9 +78,14 @@ final class Calls {
         waitShare = dice.of(0.0, 0.4, 1.0);
     }
 
-    /** While they are healthy, calls that begin neither fail nor hang. */
+    /** While they are healthy, calls that begin neither fail nor hang, unless their service is down. */
     void setHealthy(boolean healthy) {
         this.healthy = healthy;
+    }
+
+    /** The consumer fails on the event until that is fixed, even while it is healthy. */
+    void poison(Consumer consumer, Event event) {
+        poisons.put(event, consumer);
     }
 
     /** Removes the cause for which an event fails in every call. */
@@ -89,7 +98,7 @@ final class Calls {
         scripts.put(event, calls);
     }
 
-    void call(Step step, Consumer consumer, String payload) throws InterruptedException {
+    void call(Step step, Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
         Event event = tables.event(payload);
         String key = consumer + " " + event;
         int count = counts.merge(key, 1, Integer::sum);
@@ -104,6 +113,10 @@ final class Calls {
                     : dice.of(Hang.INTERRUPTIBLE, Hang.SWALLOWS_INTERRUPT);
         }
         boolean effectFirst = dice.chance(0.25);
+        // Asking can cost a call its free repeat, so not all of them do.
+        if (dice.chance(0.8)) {
+            step.toldLastAttempt(metadata.isLastAttempt());
+        }
         step.note(hang == Hang.NONE ? "" : "(hangs: " + hang.name().toLowerCase(Locale.ROOT) + ")")
                 .begin();
         Step.Result result = Step.Result.FAILED;
@@ -114,6 +127,9 @@ final class Calls {
             }
             if (effectFirst) {
                 tables.insert(step.effect());
+            }
+            if (!service.call(consumer, event) || (poisons.get(event) == consumer && !fixed.contains(event))) {
+                throw scripted(Scripted.FAILS, step.throwsItself());
             }
             hang(hang, dice);
             if (fails) {

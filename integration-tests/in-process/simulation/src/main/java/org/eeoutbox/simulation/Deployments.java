@@ -6,8 +6,11 @@ import static org.eeoutbox.simulation.Setting.CHANNEL_ATTEMPTS;
 import static org.eeoutbox.simulation.Setting.CONSUMERS;
 import static org.eeoutbox.simulation.Setting.ON_FAILURE;
 import static org.eeoutbox.simulation.Setting.ORDER;
+import static org.eeoutbox.simulation.Setting.SLOW_AFTER;
 import static org.eeoutbox.simulation.Setting.SOURCE;
+import static org.eeoutbox.simulation.Setting.SPARE_THREADS;
 import static org.eeoutbox.simulation.Setting.TAKES_REFUNDS;
+import static org.eeoutbox.simulation.Setting.TENANTS;
 import static org.eeoutbox.simulation.Setting.TIMEOUT;
 import static org.eeoutbox.simulation.Setting.UNKNOWN_TYPES;
 
@@ -17,15 +20,18 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.simulation.Settings.Isolation;
 
 /**
  * Chooses the settings of each seed. Consecutive seeds share a deployment, since that costs more than a run. Each round of
  * deployments is built to cover every pair of values: one deployment after the other takes as many new pairs as it can find.
+ * A round ends with a few deployments for outages of a consumer's service, whose promises need many settings at once.
  */
 final class Deployments {
 
     static final int SEEDS_EACH = 3;
-    static final int PER_ROUND = 40;
+    static final int PER_ROUND = 44;
+    private static final int FOR_PAIRS = 40;
 
     /** The first round. */
     static final int DEFAULT_SEEDS = SEEDS_EACH * PER_ROUND;
@@ -66,10 +72,12 @@ final class Deployments {
     private static final Map<Long, List<Settings>> ROUNDS = new ConcurrentHashMap<>();
 
     private final Dice dice;
+    private final Dice isolationDice;
     private final BitSet covered = new BitSet();
 
     private Deployments(long round) {
         dice = new Dice(round, "settings");
+        isolationDice = new Dice(round, "isolation");
     }
 
     static Settings of(long seed) {
@@ -78,14 +86,34 @@ final class Deployments {
                 .get((int) (deployment % PER_ROUND));
     }
 
+    /** Whether the seed's deployment is one of those that end a round. */
+    static boolean isForOutages(long seed) {
+        return seed / SEEDS_EACH % PER_ROUND >= FOR_PAIRS;
+    }
+
     private List<Settings> round() {
         List<Settings> round = new ArrayList<>();
-        for (int i = 0; i < PER_ROUND; i++) {
+        for (int i = 0; i < FOR_PAIRS; i++) {
             Map<Setting, String> best = best(TEMPLATES.get(i % TEMPLATES.size()));
             covered.or(pairs(best));
-            round.add(new Settings(best));
+            round.add(new Settings(best, ON_FAILURE.is(best, "park") ? anyIsolation() : Isolation.NONE));
         }
+        Map<Setting, String> quick = Map.of(SLOW_AFTER, "50ms", SPARE_THREADS, "");
+        round.add(forOutages(new Isolation(true, false), List.of(quick, RECOMMENDED, Map.of(TENANTS, "yes"))));
+        round.add(forOutages(new Isolation(true, false), List.of(quick, Map.of(SOURCE, "local", TIMEOUT, ""))));
+        round.add(forOutages(new Isolation(false, true), List.of(quick, Map.of(SOURCE, "broker", TIMEOUT, ""))));
+        round.add(forOutages(anyIsolation(), List.of()));
         return round;
+    }
+
+    private Isolation anyIsolation() {
+        return new Isolation(isolationDice.chance(0.4), isolationDice.chance(0.3));
+    }
+
+    private Settings forOutages(Isolation isolation, List<Map<Setting, String>> templates) {
+        Map<Setting, String> fixed = new EnumMap<>(Map.of(ON_FAILURE, "park", CONSUMERS, "billing,mailer"));
+        templates.forEach(fixed::putAll);
+        return new Settings(best(fixed), isolation);
     }
 
     /** Changes a few settings at a time, and keeps each change that loses no new pair. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.eeoutbox.simulation.oracle.Oracle;
@@ -76,6 +77,22 @@ final class Drain {
             }
             resolve(quarantined);
         }
+    }
+
+    /** Lets the nodes work without an operator until a condition holds, and returns whether it did within the limit. */
+    boolean await(Duration limit, BooleanSupplier condition) {
+        long end = System.nanoTime() + limit.toNanos();
+        for (int polls = 0; !condition.getAsBoolean(); polls++) {
+            if (end - System.nanoTime() < 0) {
+                return false;
+            }
+            if (polls % 4 == 3) {
+                world.tables().unpublished().forEach(this::shortenWait);
+            }
+            cluster.poll();
+            LockSupport.parkNanos(PAUSE_NANOS * Math.min(polls, 40));
+        }
+        return true;
     }
 
     private void resolve(List<Row> quarantined) {

@@ -98,7 +98,7 @@ final class Node {
     }
 
     void call(Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
-        world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload);
+        world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload, metadata);
     }
 
     /** Describes a call on this node. */

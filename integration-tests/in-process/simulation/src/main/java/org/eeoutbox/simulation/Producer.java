@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.simulation.oracle.Event;
 import org.eeoutbox.simulation.oracle.Event.Origin;
@@ -29,6 +30,8 @@ final class Producer {
     private final double refundRate;
     private final double unorderedRate;
     private final double missingRate;
+    private int newOfFirstTenant;
+    private int newOfSecondTenant;
 
     Producer(World world, Broker broker) {
         this.world = world;
@@ -111,6 +114,15 @@ final class Producer {
     private Event produceScripted(String aggregate, Origin origin, Calls.Scripted... firstCalls) {
         Event event = create(aggregate, Event.PLACED, origin, Optional.empty());
         world.calls().script(event, List.of(firstCalls));
+        publish(event, false, 0);
+        return event;
+    }
+
+    /** The only event of a new aggregate, which is prepared before any consumer can get it. */
+    Event produceForNewAggregate(boolean ofSecondTenant, Consumer<Event> prepare) {
+        String aggregate = (ofSecondTenant ? "q" + ++newOfSecondTenant : "p" + ++newOfFirstTenant) + '.';
+        Event event = create(aggregate, Event.PLACED, Origin.ORDERED, Optional.empty());
+        prepare.accept(event);
         publish(event, false, 0);
         return event;
     }

@@ -33,6 +33,7 @@ final class Run {
     private final Cluster cluster;
     private final Producer producer;
     private final Operator operator;
+    private final Incident incident;
     private final Dice plan;
     private final List<Action> actions = new ArrayList<>();
     private final List<Violation> undrained = new ArrayList<>();
@@ -49,6 +50,7 @@ final class Run {
         cluster = new Cluster(world, broker);
         producer = new Producer(world, broker);
         operator = new Operator(world);
+        incident = new Incident(world, cluster, producer, this::newDrain);
     }
 
     /** Adds the outcomes that it reaches, and returns the report of a broken promise with at most so many lines of history. */
@@ -56,15 +58,27 @@ final class Run {
         chooseActions();
         try {
             cluster.start();
+            Dice incidents = new Dice(world.seed(), "incidents");
+            boolean hasIncident = Deployments.isForOutages(world.seed()) || incidents.chance(0.1);
+            if (world.settings().isolation().breaker() && incidents.chance(0.4)) {
+                world.calls().setHealthy(true);
+                incident.poisonFirst().ifPresent(undrained::add);
+                world.calls().setHealthy(false);
+            }
             if (world.settings().onFailure() == OnFailure.PARK && plan.chance(0.25)) {
                 longHold();
             }
             if (world.settings().givesUpMessages() && !cluster.consumers().contains(Consumer.BILLING)) {
                 hiddenOutage();
             }
-            act();
+            act(hasIncident ? incidents.between(1, 10) : 0);
+            if (hasIncident && undrained.isEmpty()) {
+                stopFaults();
+                incident.watchAndEnd().ifPresent(undrained::add);
+            }
             probe();
         } finally {
+            world.service().recover();
             cluster.stop();
             awaitStragglers();
         }
@@ -147,10 +161,14 @@ final class Run {
         return dice -> operator.choose(dice).ifPresent(action);
     }
 
-    private void act() {
+    /** A consumer's service is down during the last so many actions. */
+    private void act(int duringIncident) {
         double pace = plan.of(0.2, 0.6, 1.0);
         for (int step = plan.between(10, 30); step > 0 && undrained.isEmpty(); step--) {
             Dice dice = new Dice(world.seed(), "step " + step);
+            if (step == duringIncident) {
+                incident.begin();
+            }
             dice.among(actions).orElseThrow().perform(dice);
             if (dice.chance(pace)) {
                 cluster.poll();
@@ -234,15 +252,24 @@ final class Run {
         }
     }
 
-    private boolean drain() {
+    private void stopFaults() {
         world.history().note("the faults stop");
         world.calls().setHealthy(true);
         operator.resumeAll();
+    }
+
+    private Drain newDrain() {
+        return new Drain(world, cluster, broker, operator);
+    }
+
+    private boolean drain() {
+        world.service().recover();
+        stopFaults();
         producer.sendAllMissing();
         while (world.settings().topology() == Topology.ADDS && cluster.addRefunds()) {
             cluster.poll();
         }
-        new Drain(world, cluster, broker, operator).run().ifPresent(undrained::add);
+        newDrain().run().ifPresent(undrained::add);
         return undrained.isEmpty();
     }
 

@@ -19,7 +19,7 @@ import org.eeoutbox.simulation.oracle.Rules.Order;
 import org.eeoutbox.simulation.oracle.Rules.Unknown;
 
 /** What is deployed, and how it is configured. */
-record Settings(Map<Setting, String> chosen) {
+record Settings(Map<Setting, String> chosen, Isolation isolation) {
 
     static final String CHANNEL = "orders";
     static final int SHARDS = 2;
@@ -45,6 +45,15 @@ record Settings(Map<Setting, String> chosen) {
             Setting.SLOW_AFTER, CONSUMER + "slow-after",
             Setting.SPARE_THREADS, CONSUMER + "spare-threads",
             Setting.BATCH_SIZE, CONSUMER + "batch-size");
+
+    /**
+     * The keys that need {@code on-failure=park}, and matter only during an outage of a consumer's service.
+     *
+     * @param parksSlow whether {@code park-slower-than} is set
+     */
+    record Isolation(boolean breaker, boolean parksSlow) {
+        static final Isolation NONE = new Isolation(false, false);
+    }
 
     /** {@code on-failure}, and what the connector does with a nack. */
     enum OnFailure {
@@ -98,6 +107,19 @@ record Settings(Map<Setting, String> chosen) {
         return !Setting.TIMEOUT.is(chosen, "");
     }
 
+    Duration slowAfter() {
+        return Setting.SLOW_AFTER.is(chosen, "") ? Duration.ofSeconds(5) : Duration.ofMillis(50);
+    }
+
+    boolean hasSpareThreads() {
+        return !Setting.SPARE_THREADS.is(chosen, "0");
+    }
+
+    /** With fewer than by default, the calls that hang before an outage is noticed can take all threads. */
+    boolean hasAllSpareThreads() {
+        return Setting.SPARE_THREADS.is(chosen, "");
+    }
+
     boolean hasBatches() {
         return !Setting.BATCH_SIZE.is(chosen, "");
     }
@@ -145,7 +167,7 @@ record Settings(Map<Setting, String> chosen) {
         Optional<Duration> timeout = Optional.of(value(Setting.TIMEOUT).replace("ms", ""))
                 .filter(millis -> !millis.isEmpty())
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
-        return new Rules(local(), exhausted, constant(Order.class, value(Setting.ORDER)), unknown, timeout, attempts);
+        return new Rules(local(), exhausted, constant(Order.class, value(Setting.ORDER)), unknown, timeout, attempts, isolation.breaker());
     }
 
     Map<String, String> config(Set<Consumer> deployed) {
@@ -154,6 +176,8 @@ record Settings(Map<Setting, String> chosen) {
         if (deployed.contains(Consumer.BILLING)) {
             keys.put("outbox.consumer." + CHANNEL + "@billing.attempts.max", value(Setting.BILLING_ATTEMPTS));
         }
+        keys.put(CONSUMER + "circuit-breaker", isolation.breaker() ? "true" : "");
+        keys.put(CONSUMER + "park-slower-than", isolation.parksSlow() ? "100ms" : "");
         keys.values().removeIf(String::isEmpty);
         keys.put(CONSUMER + "permanent-failures", Calls.Invalid.class.getName());
         keys.put(CONSUMER + "retry-after", Calls.Busy.class.getName() + ":" + Calls.BUSY_WAIT);
@@ -183,6 +207,8 @@ record Settings(Map<Setting, String> chosen) {
         return chosen.entrySet().stream()
                 .filter(each -> !each.getValue().isEmpty() && !each.getValue().equals("no"))
                 .map(each -> each.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-') + '=' + each.getValue())
-                .collect(Collectors.joining(" "));
+                .collect(Collectors.joining(" "))
+                + (isolation.breaker() ? " circuit-breaker=true" : "")
+                + (isolation.parksSlow() ? " park-slower-than=100ms" : "");
     }
 }

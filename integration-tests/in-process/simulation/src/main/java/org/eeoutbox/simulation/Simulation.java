@@ -73,6 +73,9 @@ public final class Simulation implements Callable<Integer> {
     @Option(names = "--parallel", paramLabel = "N", description = "seeds that run at once (default 20)")
     int parallel = 20;
 
+    @Option(names = "--outages", description = "run only those of the seeds that are made for outages of a service")
+    boolean outages;
+
     @Option(names = "--fail-fast", description = "stop at the first seed that breaks a promise")
     boolean failFast;
 
@@ -100,6 +103,11 @@ public final class Simulation implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         if (seeds < 1 || times < 1 || parallel < 1 || from < 0) {
             System.err.println("--seeds, --times and --parallel must be at least 1, and --from at least 0.");
+            return CommandLine.ExitCode.USAGE;
+        }
+        if (blocks().isEmpty()) {
+            System.err.println("None of these seeds is made for outages. The last 12 of every "
+                    + Deployments.DEFAULT_SEEDS + " are, so raise --seeds or omit --outages.");
             return CommandLine.ExitCode.USAGE;
         }
         long start = System.nanoTime();
@@ -161,6 +169,7 @@ public final class Simulation implements Callable<Integer> {
     /** The seeds, grouped by the deployment that they share. */
     private List<List<Long>> blocks() {
         return List.copyOf(LongStream.range(from, from + seeds)
+                .filter(seed -> !outages || Deployments.isForOutages(seed))
                 .boxed()
                 .collect(
                         Collectors.groupingBy(seed -> seed / Deployments.SEEDS_EACH, TreeMap::new, Collectors.toList()))

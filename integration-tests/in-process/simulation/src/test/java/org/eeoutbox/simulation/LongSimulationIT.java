@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LongSimulationIT {
 
     @ParameterizedTest
-    @CsvSource({"H2, 120, 480", "POSTGRESQL, 600, 120", "MYSQL, 720, 120"})
+    @CsvSource({"H2, 132, 528", "POSTGRESQL, 660, 132", "MYSQL, 792, 132"})
     void consumingKeepsItsPromises(Product db, long from, int seeds) throws Exception {
         assertThat(SimulationIT.failures(db, from, seeds)).isEmpty();
     }

@@ -24,7 +24,7 @@ public final class Oracle {
     }
 
     /**
-     * Checks every promise but number 5.
+     * Checks every promise but 5 and 13, which need the run to go on until they are kept.
      *
      * @param rows all that the outbox's tables hold
      */
@@ -42,7 +42,9 @@ public final class Oracle {
                         interruptedCommits(invocations),
                         wrongTenants(),
                         callsDuringPauses(),
-                        new Requests(facts).violations(rows))
+                        new Requests(facts).violations(rows),
+                        new Breakers(facts, invocations).violations(),
+                        new LastAttempts(facts, invocations).violations())
                 .flatMap(each -> each)
                 .toList();
     }

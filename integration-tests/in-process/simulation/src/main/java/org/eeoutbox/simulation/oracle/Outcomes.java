@@ -31,7 +31,7 @@ final class Outcomes {
         history.where(step -> step.kind == Kind.RECEIVE).forEach(this::ofMessage);
         history.where(Step::isSend).forEach(this::ofSend);
         history.where(step -> step.kind == Kind.INVOKE).forEach(this::ofInvocation);
-        history.where(step -> step.kind == Kind.QUARANTINED).forEach(seen -> add(quarantined(seen)));
+        history.where(step -> step.kind == Kind.QUARANTINED).forEach(this::ofQuarantine);
         addIf(facts.stored().size() > facts.effects().size(), Outcome.REPROCESSED);
         addIf(
                 history.has(step -> step.kind == Kind.REPROCESS && step.result == Result.FAILED),
@@ -43,6 +43,13 @@ final class Outcomes {
                                         && facts.wasProducedDuring(pause, effect.event()))),
                 Outcome.PROCESSED_AFTER_PAUSE);
         return reached;
+    }
+
+    private void ofQuarantine(Step seen) {
+        add(quarantined(seen));
+        addIf(
+                new LastAttempts(facts, invocations).sendThatQuarantined(seen).isPresent(),
+                Outcome.QUARANTINED_BY_LAST_ATTEMPT);
     }
 
     private static Outcome quarantined(Step seen) {
@@ -130,7 +137,17 @@ final class Outcomes {
                     failed.result != Result.OK && !invocations.isPermanent(failed) && !invocations.isWait(failed),
                     Outcome.PARKED_AFTER_FAILURE);
         }
+        addIf(
+                invocations.during(copy).stream().anyMatch(each -> invocations.mustCount(each, copy))
+                        && new Breakers(facts, invocations).wasOpenThroughout(copy),
+                Outcome.FAILED_WITH_OPEN_BREAKER);
         if (direct.isEmpty()) {
+            addIf(
+                    facts.orderedWith(requireNonNull(copy.event)).findAny().isEmpty()
+                            && history.has(step -> step.kind == Kind.SERVICE_DOWN
+                                    && step.consumer == copy.consumer
+                                    && step.covers(copy.start)),
+                    Outcome.PARKED_DURING_SERVICE_OUTAGE);
             add(Outcome.PARKED_WITHOUT_CALL);
             addIf(earlier.stream().anyMatch(this::isLongHold), Outcome.PARKED_AFTER_LONG_HOLD);
         }

@@ -78,7 +78,7 @@ record RowAttempts(Facts facts, Invocations invocations) {
     }
 
     /** The causes are an unknown type, an unknown tenant, a stuck call, and the order check of a consumer that skips the type. */
-    private boolean mayFailWithoutInvocation(Step send) {
+    boolean mayFailWithoutInvocation(Step send) {
         Event event = requireNonNull(send.event);
         boolean someoneSkips = send.consumer == null || !send.consumer.takes(event);
         return (facts.rules().unknown() == Rules.Unknown.FAILS && !facts.isTakenOn(send.node, event))
@@ -116,8 +116,11 @@ record RowAttempts(Facts facts, Invocations invocations) {
                         send.event + " was delivered again after " + used + " failed attempts, which is its limit."));
     }
 
-    /** The lowest limit among the consumers that have used an attempt. A failure of the inbox may excuse all of them. */
+    /** The lowest limit among the consumers that have used an attempt. A failure of the inbox or an open breaker may excuse all. */
     private int certainLimit(Step send) {
+        if (new Breakers(facts, invocations).mayHaveBeenOpen(send)) {
+            return Integer.MAX_VALUE;
+        }
         List<Step> all = invocations.during(send);
         boolean parks = send.consumer == null && facts.rules().exhausted() == Rules.Exhausted.PARKED;
         boolean explained = all.stream()

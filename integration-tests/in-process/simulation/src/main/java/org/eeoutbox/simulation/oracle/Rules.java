@@ -10,6 +10,7 @@ import java.util.Optional;
  * What the settings mean for the promises.
  *
  * @param attempts the limit of each consumer
+ * @param breaker whether the consumers have a circuit breaker
  */
 public record Rules(
         boolean local,
@@ -17,7 +18,8 @@ public record Rules(
         Order order,
         Unknown unknown,
         Optional<Duration> timeout,
-        Map<Consumer, Integer> attempts) {
+        Map<Consumer, Integer> attempts,
+        boolean breaker) {
 
     /** What becomes of an event whose attempts are used up. */
     public enum Exhausted {

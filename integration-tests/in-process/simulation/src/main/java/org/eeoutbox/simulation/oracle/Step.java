@@ -58,6 +58,8 @@ public final class Step {
         /** A node's life. */
         NODE,
         OUTAGE,
+        /** The service that a consumer calls is down meanwhile, for all tenants or for the one that the note names. */
+        SERVICE_DOWN,
         /** Offsets do not tell the order of arrival from here on, since the broker has none or has started them again. */
         NO_OFFSETS,
         /** The simulation has made a waiting row due. */
@@ -105,6 +107,10 @@ public final class Step {
     volatile long effect;
     volatile boolean throwsItself;
     volatile boolean permanent;
+
+    /** What {@code isLastAttempt()} has told a call; null if it has not asked. */
+    volatile @Nullable Boolean lastAttempt;
+
     volatile @Nullable Duration askedWait;
     volatile Result result = Result.UNKNOWN;
     volatile Instant endedAt = Instant.MAX;
@@ -212,6 +218,12 @@ public final class Step {
         return new Effect(requireNonNull(consumer), requireNonNull(event), effect);
     }
 
+    /** Notes what {@code isLastAttempt()} has told a call. */
+    public Step toldLastAttempt(boolean last) {
+        lastAttempt = last;
+        return this;
+    }
+
     /** Notes that a call is about to throw an exception of its own. */
     public Step throwsItself() {
         throwsItself = true;
@@ -263,7 +275,7 @@ public final class Step {
     public String toString() {
         String whose = consumer == null
                 ? ""
-                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED || kind == Kind.CONSUMER_PAUSED
+                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED || kind == Kind.CONSUMER_PAUSED || kind == Kind.SERVICE_DOWN
                                 ? ""
                                 : "@")
                         + consumer;
@@ -280,6 +292,7 @@ public final class Step {
                                 ? ""
                                 : "row " + row.toString().substring(32),
                         note,
+                        Boolean.TRUE.equals(lastAttempt) ? "(last attempt)" : "",
                         permanent ? "(permanent)" : "",
                         askedWait == null ? "" : "(asks for " + askedWait + ")")
                 .filter(part -> !part.isEmpty())

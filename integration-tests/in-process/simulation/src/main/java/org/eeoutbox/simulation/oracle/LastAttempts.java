@@ -1,0 +1,76 @@
+package org.eeoutbox.simulation.oracle;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.simulation.oracle.Step.Kind;
+import org.eeoutbox.simulation.oracle.Step.Result;
+
+/** Promise 15: {@code isLastAttempt()} is true exactly if an ordinary failure of that call quarantines its row. */
+record LastAttempts(Facts facts, Invocations invocations) {
+
+    static final int PROMISE = 15;
+
+    Stream<Violation> violations() {
+        History history = facts.history();
+        Stream<Violation> unannounced = history.where(step -> step.kind == Kind.QUARANTINED).stream()
+                .flatMap(seen -> sendThatQuarantined(seen).stream())
+                .filter(send -> failedCalls(send).allMatch(call -> Boolean.FALSE.equals(call.lastAttempt)))
+                .map(send -> violation(send, "was quarantined by a call that was not its last attempt."));
+        Stream<Violation> repeated = history.where(step -> step.kind == Kind.SEND).stream()
+                .flatMap(next -> previous(next).filter(send -> hasFailedOrdinarily(send, next)).stream())
+                .filter(send -> failedCalls(send).anyMatch(call -> Boolean.TRUE.equals(call.lastAttempt)))
+                .map(send -> violation(send, "was delivered again after its last attempt."));
+        Stream<Violation> parked = history
+                .where(call -> Boolean.TRUE.equals(call.lastAttempt)
+                        && !call.fromCopy
+                        && facts.rules().exhausted() == Rules.Exhausted.PARKED)
+                .stream()
+                .map(call -> violation(call, "had a last attempt, although a failure would have parked it."));
+        return Stream.of(unannounced, repeated, parked).flatMap(each -> each);
+    }
+
+    private static Violation violation(Step step, String text) {
+        return new Violation(PROMISE, step.aggregate, step.event + " " + text);
+    }
+
+    /** Empty unless nothing but that send's ordinary failures can have put the row where it has been seen. */
+    Optional<Step> sendThatQuarantined(Step seen) {
+        return previous(seen).filter(send -> hasFailedOrdinarily(send, seen));
+    }
+
+    private Optional<Step> previous(Step later) {
+        return sendsBefore(later).stream().reduce((first, second) -> second);
+    }
+
+    private List<Step> sendsBefore(Step later) {
+        return facts.history()
+                .where(step -> step.isSend() && Objects.equals(step.row, later.row) && step.start < later.start);
+    }
+
+    /** Whether consumers have thrown ordinary exceptions, and only that has decided on the row until a later step. */
+    private boolean hasFailedOrdinarily(Step send, Step later) {
+        List<Step> earlier = sendsBefore(send);
+        long from = earlier.isEmpty() ? 0 : earlier.get(earlier.size() - 1).end;
+        List<Step> failed = failedInvocations(send);
+        return send.result == Result.FAILED
+                && send.end < later.start
+                && earlier.stream().allMatch(other -> other.end < send.start)
+                && !facts.isRowDisturbed(send, from, later.start)
+                && !new RowAttempts(facts, invocations).mayFailWithoutInvocation(send)
+                && !failed.isEmpty()
+                && failed.stream().allMatch(each -> invocations.mustCount(each, send) && !invocations.isPermanent(each))
+                && failedCalls(send).count() == failed.size();
+    }
+
+    private List<Step> failedInvocations(Step send) {
+        return invocations.during(send).stream()
+                .filter(each -> each.result != Result.OK || invocations.mayHaveBeenInterrupted(each))
+                .toList();
+    }
+
+    private Stream<Step> failedCalls(Step send) {
+        return failedInvocations(send).stream().flatMap(each -> invocations.callOf(each).stream());
+    }
+}
