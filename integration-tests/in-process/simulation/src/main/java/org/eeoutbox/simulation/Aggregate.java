@@ -2,7 +2,7 @@ package org.eeoutbox.simulation;
 
 /**
  * How the outbox knows an aggregate of the history. With tenants, {@code b} and {@code y} belong to a second one, and have
- * the same ids as {@code a} and {@code x}. So do {@code q1.}, {@code q2.} and so on, with the ids of {@code p1.} and {@code p2.}.
+ * the same ids as {@code a} and {@code x}. A third has {@code q1.}, {@code q2.} and so on, with the ids of {@code p1.} and {@code p2.}.
  *
  * @param tenant empty in an application without tenants
  */
@@ -15,7 +15,7 @@ record Aggregate(String tenant, String id) {
             return new Aggregate("", name);
         }
         if (name.startsWith("q")) {
-            return new Aggregate("globex", name.replace('q', 'p'));
+            return new Aggregate("initech", name.replace('q', 'p'));
         }
         return switch (name) {
             case "b" -> new Aggregate("globex", "a");

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.Service.Outage;
@@ -37,7 +38,10 @@ final class Incident {
     /** More than a node has threads, so that hanging calls with their copies could take all of them. */
     private static final int DIVERTED_EVENTS = 14;
 
-    private static final int DIRECT_EVENTS = 3;
+    private static final int DIRECT_EVENTS = 2;
+
+    /** How long a consumer stays diverted at most, once its calls succeed. A node remembers its calls for longer. */
+    private static final Duration LONGEST_DIVERSION = Duration.ofMinutes(5);
 
     /** So many aggregates may fail without opening a circuit breaker. */
     private static final int FEW = 5;
@@ -96,12 +100,12 @@ final class Incident {
                 poisoned = poison(outage.consumer(), 2);
                 outlastAttempts(outage);
             }
-            if (!outage.tenant().isEmpty() && (settings.local() || parks())) {
-                watchDirectCalls(outage.consumer(), true);
+            if (!outage.tenant().isEmpty() && (settings.local() || parks()) && settings.hasAllSpareThreads()) {
+                watchOtherTenant(outage.consumer());
             }
             world.service().recover();
             if (parks()) {
-                watchDirectCalls(outage.consumer(), false);
+                watchRecovery(outage.consumer());
             }
             awaitQuarantine(poisoned);
         });
@@ -141,8 +145,9 @@ final class Incident {
             await(
                     () -> progress.hasReached(healthy, event) || progress.wasCalledDirectly(sick, event),
                     () -> Progress.starved(healthy, event));
-            // The outbox needs that long to notice the outage, and until then every event is called directly.
-            linger(settings.slowAfter().plusMillis(300), () -> progress.hasPassed(sick, event));
+            // A node needs a while to notice the outage, and longer if slow calls have succeeded before.
+            long direct = progress.calledDirectly(sick, events);
+            linger(settings.slowAfter().plusMillis(200 * direct), () -> progress.hasPassed(sick, event));
             progress.notDiverted(sick, events).ifPresent(Incident::fail);
         }
     }
@@ -156,17 +161,35 @@ final class Incident {
                 producer.produceForNewAggregate(false, each -> {});
             }
             linger(Duration.ofSeconds(5), () -> world.tables().unpublished().stream()
-                    .anyMatch(row -> row.errorKind().equals("circuit-open")));
+                    .anyMatch(Incident::waitsForBreaker));
             producer.produceForNewAggregate(false, each -> {});
             linger(Duration.ofSeconds(1), () -> false);
         }
     }
 
-    /** The consumer works for the other tenant during the outage, and for all after it, so it must get events without parking. */
-    private void watchDirectCalls(Consumer consumer, boolean ofOtherTenant) {
-        if (ofOtherTenant && !settings.hasAllSpareThreads()) {
-            return;
-        }
+    /** The consumer works for a tenant that is new to the nodes, so it must get that tenant's events, and not only by parking. */
+    private void watchOtherTenant(Consumer consumer) {
+        // A loaded machine can make a healthy call slow. The pauses add up to more than the diversion that follows.
+        watchDirectCalls(consumer, true, parked -> linger(Duration.ofMillis(100 * parked), () -> false));
+    }
+
+    /** Without an operator, the consumer must get its events directly again. */
+    private void watchRecovery(Consumer consumer) {
+        skipWhenIdle();
+        world.tables().unpublished().stream().filter(Incident::waitsForBreaker).forEach(drains.get()::hurry);
+        watchDirectCalls(consumer, false, parked -> skipWhenIdle());
+    }
+
+    private void skipWhenIdle() {
+        linger(Drain.DEADLINE, () -> !world.history().hasOpenCall());
+        world.conditions().skip(LONGEST_DIVERSION);
+    }
+
+    private static boolean waitsForBreaker(Row row) {
+        return row.errorKind().equals("circuit-open");
+    }
+
+    private void watchDirectCalls(Consumer consumer, boolean ofOtherTenant, LongConsumer afterParked) {
         List<Event> events = new ArrayList<>();
         while (progress.calledDirectly(consumer, events) < DIRECT_EVENTS) {
             Event event = producer.produceForNewAggregate(ofOtherTenant, each -> {});
@@ -175,6 +198,9 @@ final class Incident {
                 await(() -> progress.hasReached(each, event), () -> Progress.starved(each, event));
             }
             progress.stillDiverted(consumer, events).ifPresent(Incident::fail);
+            if (parks() && !progress.wasCalledDirectly(consumer, event)) {
+                afterParked.accept(events.size() - progress.calledDirectly(consumer, events));
+            }
         }
     }
 

@@ -31,7 +31,7 @@ final class Producer {
     private final double unorderedRate;
     private final double missingRate;
     private int newOfFirstTenant;
-    private int newOfSecondTenant;
+    private int newOfOtherTenant;
 
     Producer(World world, Broker broker) {
         this.world = world;
@@ -119,8 +119,8 @@ final class Producer {
     }
 
     /** The only event of a new aggregate, which is prepared before any consumer can get it. */
-    Event produceForNewAggregate(boolean ofSecondTenant, Consumer<Event> prepare) {
-        String aggregate = (ofSecondTenant ? "q" + ++newOfSecondTenant : "p" + ++newOfFirstTenant) + '.';
+    Event produceForNewAggregate(boolean ofOtherTenant, Consumer<Event> prepare) {
+        String aggregate = (ofOtherTenant ? "q" + ++newOfOtherTenant : "p" + ++newOfFirstTenant) + '.';
         Event event = create(aggregate, Event.PLACED, Origin.ORDERED, Optional.empty());
         prepare.accept(event);
         publish(event, false, 0);

@@ -3,6 +3,7 @@ package org.eeoutbox.simulation;
 import static org.eeoutbox.simulation.Calls.Scripted.FAILS;
 import static org.eeoutbox.simulation.Calls.Scripted.WAITS;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ final class Run {
 
     /** An event waits about a second for its aggregate's parked events. */
     private static final long HOLD_NANOS = 2_000_000_000L;
+
+    /** A node whose last call was slow goes on diverting the consumer for ten minutes, unless a call succeeds there. */
+    private static final Duration MEMORY = Duration.ofMinutes(11);
 
     private final World world;
     private final Broker broker;
@@ -276,6 +280,7 @@ final class Run {
     /** Drains, and checks that the aggregates are back to direct delivery. */
     private void probe() {
         if (undrained.isEmpty() && drain()) {
+            world.conditions().skip(MEMORY);
             List<Event> probes = producer.probe();
             if (drain()) {
                 Oracle oracle = world.oracle();

@@ -24,6 +24,7 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
     static final String CHANNEL = "orders";
     static final int SHARDS = 2;
 
+    private static final int PARK_SLOWER_THAN_MILLIS = 100;
     private static final String CONSUMER = "outbox.consumer." + CHANNEL + ".";
     private static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
 
@@ -167,7 +168,14 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
         Optional<Duration> timeout = Optional.of(value(Setting.TIMEOUT).replace("ms", ""))
                 .filter(millis -> !millis.isEmpty())
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
-        return new Rules(local(), exhausted, constant(Order.class, value(Setting.ORDER)), unknown, timeout, attempts, isolation.breaker());
+        return new Rules(local(), exhausted, constant(Order.class, value(Setting.ORDER)), unknown, timeout, attempts, divertsAfter(), isolation.breaker());
+    }
+
+    /** Slow failures divert a consumer once they have taken a second in all. */
+    private Optional<Duration> divertsAfter() {
+        return Stream.of(slowAfter(), Duration.ofMillis(isolation.parksSlow() ? PARK_SLOWER_THAN_MILLIS : 1_000))
+                .min(Duration::compareTo)
+                .filter(limit -> onFailure() == OnFailure.PARK && hasSpareThreads());
     }
 
     Map<String, String> config(Set<Consumer> deployed) {
@@ -177,7 +185,7 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
             keys.put("outbox.consumer." + CHANNEL + "@billing.attempts.max", value(Setting.BILLING_ATTEMPTS));
         }
         keys.put(CONSUMER + "circuit-breaker", isolation.breaker() ? "true" : "");
-        keys.put(CONSUMER + "park-slower-than", isolation.parksSlow() ? "100ms" : "");
+        keys.put(CONSUMER + "park-slower-than", isolation.parksSlow() ? PARK_SLOWER_THAN_MILLIS + "ms" : "");
         keys.values().removeIf(String::isEmpty);
         keys.put(CONSUMER + "permanent-failures", Calls.Invalid.class.getName());
         keys.put(CONSUMER + "retry-after", Calls.Busy.class.getName() + ":" + Calls.BUSY_WAIT);
@@ -209,6 +217,6 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
                 .map(each -> each.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-') + '=' + each.getValue())
                 .collect(Collectors.joining(" "))
                 + (isolation.breaker() ? " circuit-breaker=true" : "")
-                + (isolation.parksSlow() ? " park-slower-than=100ms" : "");
+                + (isolation.parksSlow() ? " park-slower-than=" + PARK_SLOWER_THAN_MILLIS + "ms" : "");
     }
 }

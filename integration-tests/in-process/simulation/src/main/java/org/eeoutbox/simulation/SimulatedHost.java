@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -22,7 +23,8 @@ record SimulatedHost(
         DataSource source,
         ThreadFactory threads,
         UnaryOperator<Destinations> recording,
-        int speed)
+        int speed,
+        LongSupplier consumerClock)
         implements Host {
 
     private static final long ORIGIN = System.nanoTime();
@@ -45,7 +47,7 @@ record SimulatedHost(
     /** The calls hang in real time, and the oracle measures timeouts and requested waits in it. */
     @Override
     public long consumerNanoTime() {
-        return System.nanoTime();
+        return consumerClock.getAsLong();
     }
 
     /** Nodes share an application's beans, but each has its own store, which caches what it has read. */

@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -166,14 +167,17 @@ public final class Simulation implements Callable<Integer> {
                 .toList();
     }
 
-    /** The seeds, grouped by the deployment that they share. */
+    /** The seeds, grouped by the deployment that they share. Those for outages come first, since they wait longest. */
     private List<List<Long>> blocks() {
-        return List.copyOf(LongStream.range(from, from + seeds)
+        return LongStream.range(from, from + seeds)
                 .filter(seed -> !outages || Deployments.isForOutages(seed))
                 .boxed()
                 .collect(
                         Collectors.groupingBy(seed -> seed / Deployments.SEEDS_EACH, TreeMap::new, Collectors.toList()))
-                .values());
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(block -> !Deployments.isForOutages(block.get(0))))
+                .toList();
     }
 
     private void work(Site site, Queue<List<Long>> blocks, Consumer<String> reports) {

@@ -175,7 +175,7 @@ public final class Oracle {
                 .filter(call -> !mayShowGap(requireNonNull(call.consumer), probe))
                 .filter(call -> steps.stream()
                         .noneMatch(step -> step.kind == Kind.CALL && !step.fromCopy && step.consumer == call.consumer))
-                .filter(call -> !mayHaveTimedOut(steps.get(0), call))
+                .filter(call -> !mayHaveTimedOut(steps.get(0), call) && !mayHaveBeenDiverted(call))
                 .map(call -> new Violation(
                         5, probe.aggregate(), probe + " was parked for " + call.consumer + " although nothing failed."))
                 .findFirst();
@@ -189,6 +189,23 @@ public final class Oracle {
                         || facts.orderedWith(probe)
                                 .anyMatch(other -> other.sequence() == probe.sequence() - 1
                                         && facts.wasPassedOver(consumer, other, Step.OPEN)));
+    }
+
+    /** The nodes forget their calls before the probes, but on a loaded machine the call with another probe can be slow. */
+    private boolean mayHaveBeenDiverted(Step call) {
+        History history = facts.history();
+        Optional<Step> forgotten = history.where(step -> step.kind == Kind.TIME_PASSES).stream()
+                .reduce((earlier, later) -> later);
+        return forgotten
+                .filter(since -> facts.rules()
+                        .divertsAfter()
+                        .filter(limit -> Duration.between(since.startedAt, call.startedAt).compareTo(limit) >= 0)
+                        .isPresent())
+                .filter(since -> history.has(step -> step.kind == Kind.INVOKE
+                        && !step.fromCopy
+                        && step.consumer == call.consumer
+                        && step.start > since.start))
+                .isPresent();
     }
 
     private boolean mayHaveTimedOut(Step from, Step to) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * What the settings mean for the promises.
  *
  * @param attempts the limit of each consumer
+ * @param divertsAfter the least time for which a consumer's calls must run to divert it; empty if none is ever diverted
  * @param breaker whether the consumers have a circuit breaker
  */
 public record Rules(
@@ -19,6 +20,7 @@ public record Rules(
         Unknown unknown,
         Optional<Duration> timeout,
         Map<Consumer, Integer> attempts,
+        Optional<Duration> divertsAfter,
         boolean breaker) {
 
     /** What becomes of an event whose attempts are used up. */

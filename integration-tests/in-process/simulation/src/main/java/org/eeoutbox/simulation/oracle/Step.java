@@ -64,6 +64,8 @@ public final class Step {
         NO_OFFSETS,
         /** The simulation has made a waiting row due. */
         HURRY,
+        /** The simulation has moved the nodes' clock for calls forward. */
+        TIME_PASSES,
         /** Only for the reader of a history. */
         NOTE
     }
@@ -298,6 +300,7 @@ public final class Step {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
         if (kind == Kind.NOTE
+                || kind == Kind.TIME_PASSES
                 || kind == Kind.PRODUCE
                 || kind == Kind.INTERRUPT
                 || kind == Kind.QUARANTINED

@@ -56,6 +56,7 @@ class OutagesTest {
                 Rules.Unknown.SKIPPED,
                 Optional.empty(),
                 OracleTest.TWO_ATTEMPTS,
+                Optional.empty(),
                 breaker);
         return new Oracle(rules, history, List.of())
                 .violations(List.of()).stream()
