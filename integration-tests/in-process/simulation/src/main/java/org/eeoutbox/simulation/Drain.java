@@ -29,6 +29,11 @@ final class Drain {
 
     private static final long PAUSE_NANOS = 5_000_000;
 
+    /** A circuit breaker lets events wait for up to ten seconds in memory, for a probe or for further failures. */
+    private static final Duration BREAKER_WAIT = Duration.ofSeconds(11);
+
+    private static final long QUIET_NANOS = 400_000_000;
+
     private record Progress(Set<UUID> rows, int effects) {}
 
     private final World world;
@@ -37,6 +42,8 @@ final class Drain {
     private final Operator operator;
     private final Set<UUID> republished = new HashSet<>();
     private final long deadline = System.nanoTime() + DEADLINE.toNanos();
+    private long lastTick;
+    private long quietSince = System.nanoTime();
 
     Drain(World world, Cluster cluster, Broker broker, Operator operator) {
         this.world = world;
@@ -89,6 +96,7 @@ final class Drain {
             if (polls % 4 == 3) {
                 world.tables().unpublished().forEach(this::shortenWait);
             }
+            skipBreakersWait();
             cluster.poll();
             LockSupport.parkNanos(PAUSE_NANOS * Math.min(polls, 40));
         }
@@ -134,6 +142,7 @@ final class Drain {
             }
             restingAt = resting ? tick : -1;
             if (!rows.stream().allMatch(row -> awaitsOperator(row, rows))) {
+                skipBreakersWait();
                 cluster.poll();
             }
             // Polling costs more than anything else, most of all on a loaded machine.
@@ -141,6 +150,15 @@ final class Drain {
             quiet = world.history().now() == tick ? Math.min(2 * quiet + 1, 40) : 0;
         }
         return Optional.empty();
+    }
+
+    private void skipBreakersWait() {
+        if (lastTick != world.history().now() || world.history().hasOpenCall()) {
+            lastTick = world.history().now();
+            quietSince = System.nanoTime();
+        } else if (world.settings().isolation().breaker() && System.nanoTime() - quietSince > QUIET_NANOS) {
+            world.conditions().skip(BREAKER_WAIT);
+        }
     }
 
     private static boolean awaitsOperator(Row row, List<Row> rows) {

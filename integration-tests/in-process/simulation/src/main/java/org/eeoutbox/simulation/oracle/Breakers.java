@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Promise 14: an open circuit breaker quarantines nothing. Each node has one for each consumer and tenant. Its state is derived
@@ -33,19 +34,31 @@ record Breakers(Facts facts, Invocations invocations) {
 
     /** For the send of a parked copy. */
     boolean wasOpenThroughout(Step send) {
-        List<Step> all = sharingBreaker(send);
+        List<Step> all = sharingBreaker(send.consumer, send);
         long lastSuccess = all.stream()
                 .filter(each -> each.result == Result.OK && each.start < send.end)
+                .filter(each -> invocations.callOf(each).isPresent())
                 .mapToLong(this::countedBy)
                 .max()
                 .orElse(0);
         return all.stream()
                         .filter(each -> !each.batched && each.start > lastSuccess && countedBy(each) < send.start)
-                        .filter(this::isOrdinaryFailure)
+                        .filter(each -> isOrdinaryFailure(each) && (lastSuccess == 0 || !mayBeRetry(each)))
                         .map(each -> each.aggregate)
                         .distinct()
                         .count()
                 > FEW;
+    }
+
+    /** Soon after a success, a copy that fails again is taken for a poison event, and does not count. */
+    private boolean mayBeRetry(Step invocation) {
+        return invocation.fromCopy
+                && facts.history()
+                        .has(step -> step.kind == Kind.INVOKE
+                                && step.fromCopy
+                                && step.consumer == invocation.consumer
+                                && step.start < invocation.start
+                                && step.isAbout(requireNonNull(invocation.event)));
     }
 
     private boolean isOrdinaryFailure(Step invocation) {
@@ -55,9 +68,9 @@ record Breakers(Facts facts, Invocations invocations) {
                 && deliveriesOf(invocation).stream().allMatch(delivery -> invocations.mustCount(invocation, delivery));
     }
 
-    /** For the send of a parked copy. An event that is in no order may count as an aggregate of its own. */
-    boolean mayHaveBeenOpen(Step send) {
-        List<Step> all = sharingBreaker(send);
+    /** At any time during a delivery. An event that is in no order may count as an aggregate of its own. */
+    boolean mayHaveBeenOpen(@Nullable Consumer consumer, Step send) {
+        List<Step> all = sharingBreaker(consumer, send);
         long lastSuccess = all.stream()
                 .filter(each -> isCertainSuccess(each) && countedBy(each) < send.start)
                 .mapToLong(each -> each.start)
@@ -80,12 +93,12 @@ record Breakers(Facts facts, Invocations invocations) {
                 && !invocations.mayHaveBeenInterrupted(invocation);
     }
 
-    private List<Step> sharingBreaker(Step send) {
+    private List<Step> sharingBreaker(@Nullable Consumer consumer, Step send) {
         String tenant = requireNonNull(send.event).tenant();
         return facts.history()
                 .where(step -> facts.rules().breaker()
                         && step.kind == Kind.INVOKE
-                        && step.consumer == send.consumer
+                        && step.consumer == consumer
                         && step.node.equals(send.node)
                         && requireNonNull(step.event).tenant().equals(tenant));
     }

@@ -175,7 +175,8 @@ public final class Oracle {
                 .filter(call -> !mayShowGap(requireNonNull(call.consumer), probe))
                 .filter(call -> steps.stream()
                         .noneMatch(step -> step.kind == Kind.CALL && !step.fromCopy && step.consumer == call.consumer))
-                .filter(call -> !mayHaveTimedOut(steps.get(0), call) && !mayHaveBeenDiverted(call))
+                .filter(call -> !mayHaveTimedOut(steps.get(0), call) && !mayHaveBeenDiverted(steps.get(0), call))
+                .filter(call -> !mayHaveMetOpenBreaker(steps, call))
                 .map(call -> new Violation(
                         5, probe.aggregate(), probe + " was parked for " + call.consumer + " although nothing failed."))
                 .findFirst();
@@ -192,9 +193,9 @@ public final class Oracle {
     }
 
     /** The nodes forget their calls before the probes, but on a loaded machine the call with another probe can be slow. */
-    private boolean mayHaveBeenDiverted(Step call) {
+    private boolean mayHaveBeenDiverted(Step produced, Step call) {
         History history = facts.history();
-        Optional<Step> forgotten = history.where(step -> step.kind == Kind.TIME_PASSES).stream()
+        Optional<Step> forgotten = history.where(step -> step.kind == Kind.TIME_PASSES && step.start < produced.start).stream()
                 .reduce((earlier, later) -> later);
         return forgotten
                 .filter(since -> facts.rules()
@@ -206,6 +207,14 @@ public final class Oracle {
                         && step.consumer == call.consumer
                         && step.start > since.start))
                 .isPresent();
+    }
+
+    /** A node's breaker stays open until a call succeeds there, and the other node may have delivered all copies. */
+    private boolean mayHaveMetOpenBreaker(List<Step> ofProbe, Step call) {
+        Breakers breakers = new Breakers(facts, new Invocations(facts));
+        return ofProbe.stream()
+                .filter(step -> (step.kind == Kind.RECEIVE || step.isSend()) && step.consumer == null)
+                .anyMatch(original -> breakers.mayHaveBeenOpen(call.consumer, original));
     }
 
     private boolean mayHaveTimedOut(Step from, Step to) {

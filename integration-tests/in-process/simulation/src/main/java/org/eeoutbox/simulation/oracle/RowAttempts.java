@@ -118,7 +118,7 @@ record RowAttempts(Facts facts, Invocations invocations) {
 
     /** The lowest limit among the consumers that have used an attempt. A failure of the inbox or an open breaker may excuse all. */
     private int certainLimit(Step send) {
-        if (new Breakers(facts, invocations).mayHaveBeenOpen(send)) {
+        if (new Breakers(facts, invocations).mayHaveBeenOpen(send.consumer, send)) {
             return Integer.MAX_VALUE;
         }
         List<Step> all = invocations.during(send);
