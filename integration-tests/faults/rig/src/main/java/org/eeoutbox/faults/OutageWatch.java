@@ -34,7 +34,8 @@ final class OutageWatch {
         this.run = run;
         this.probes = probes;
         this.service = service;
-        this.checker = new OutageChecker(cluster.nodes().size(), cluster.consumers().callsAtOnce());
+        this.checker =
+                new OutageChecker(cluster.nodes().size(), cluster.consumers().callsAtOnce());
     }
 
     Verdict carryOut(ServiceOutage.Kind kind) throws SQLException, InterruptedException {

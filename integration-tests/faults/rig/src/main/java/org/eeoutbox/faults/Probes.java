@@ -40,7 +40,9 @@ final class Probes {
     /** Names for further accounts, which have had no event. */
     List<String> newAccounts(int count) {
         known += count;
-        return IntStream.range(known - count, known).mapToObj(i -> run + NAME + i).toList();
+        return IntStream.range(known - count, known)
+                .mapToObj(i -> run + NAME + i)
+                .toList();
     }
 
     /** Fires one event per account. Returns their keys, or nothing unless the commit is certain. */

@@ -38,6 +38,8 @@ final class Incident {
     /** More than a node has threads, so that hanging calls with their copies could take all of them. */
     private static final int DIVERTED_EVENTS = 14;
 
+    private static final List<Symptom> SYMPTOMS = List.of(Symptom.values());
+
     private static final int DIRECT_EVENTS = 2;
 
     /** How long a consumer stays diverted at most, once its calls succeed. A node remembers its calls for longer. */
@@ -68,7 +70,8 @@ final class Incident {
     void begin() {
         if (world.service().outage() == null) {
             String tenant = settings.hasTenants() && dice.chance(0.7) ? Aggregate.FIRST_TENANT : "";
-            Symptom symptom = Symptom.values()[(int) (world.seed() % Symptom.values().length)];
+            // They take turns, so that the few seeds for outages have all of them.
+            Symptom symptom = SYMPTOMS.get(Math.floorMod(world.seed(), SYMPTOMS.size()));
             world.service().goDown(new Outage(dice.among(consumers()).orElseThrow(), tenant, symptom));
         }
     }
@@ -160,8 +163,9 @@ final class Incident {
             for (int i = diverts(outage.symptom()) ? DIVERTED_EVENTS : 0; i < DIVERTED_EVENTS + 2; i++) {
                 producer.produceForNewAggregate(false, each -> {});
             }
-            linger(Duration.ofSeconds(5), () -> world.tables().unpublished().stream()
-                    .anyMatch(Incident::waitsForBreaker));
+            linger(
+                    Duration.ofSeconds(5),
+                    () -> world.tables().unpublished().stream().anyMatch(Incident::waitsForBreaker));
             producer.produceForNewAggregate(false, each -> {});
             linger(Duration.ofSeconds(1), () -> false);
         }

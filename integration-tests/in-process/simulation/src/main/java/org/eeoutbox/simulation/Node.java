@@ -59,8 +59,14 @@ final class Node {
     }
 
     void start(Broker broker) {
-        var node =
-                new SimulatedHost(application, world.site().source(), this::newThread, this::recording, SPEED, world.conditions()::consumerNanoTime).start();
+        var node = new SimulatedHost(
+                        application,
+                        world.site().source(),
+                        this::newThread,
+                        this::recording,
+                        SPEED,
+                        world.conditions()::consumerNanoTime)
+                .start();
         running = node;
         if (!world.settings().local()) {
             node.delivery().orElseThrow().subscribe(Settings.CHANNEL, broker.join(name));

@@ -168,7 +168,15 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
         Optional<Duration> timeout = Optional.of(value(Setting.TIMEOUT).replace("ms", ""))
                 .filter(millis -> !millis.isEmpty())
                 .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
-        return new Rules(local(), exhausted, constant(Order.class, value(Setting.ORDER)), unknown, timeout, attempts, divertsAfter(), isolation.breaker());
+        return new Rules(
+                local(),
+                exhausted,
+                constant(Order.class, value(Setting.ORDER)),
+                unknown,
+                timeout,
+                attempts,
+                divertsAfter(),
+                isolation.breaker());
     }
 
     /** Slow failures divert a consumer once they have taken a second in all. */
@@ -213,9 +221,11 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
     @Override
     public String toString() {
         return chosen.entrySet().stream()
-                .filter(each -> !each.getValue().isEmpty() && !each.getValue().equals("no"))
-                .map(each -> each.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-') + '=' + each.getValue())
-                .collect(Collectors.joining(" "))
+                        .filter(each ->
+                                !each.getValue().isEmpty() && !each.getValue().equals("no"))
+                        .map(each ->
+                                each.getKey().name().toLowerCase(Locale.ROOT).replace('_', '-') + '=' + each.getValue())
+                        .collect(Collectors.joining(" "))
                 + (isolation.breaker() ? " circuit-breaker=true" : "")
                 + (isolation.parksSlow() ? " park-slower-than=" + PARK_SLOWER_THAN_MILLIS + "ms" : "");
     }

@@ -147,7 +147,9 @@ class RoundTripsIT {
                         "outbox.attempts.max-delay", "1h",
                         "outbox.consumer.orders.on-failure", onFailure),
                 List.of(Placed.class, Shop.class));
-        node = new SimulatedHost(application, database.source(), this::newThread, UnaryOperator.identity(), 1, System::nanoTime).start();
+        node = new SimulatedHost(
+                        application, database.source(), this::newThread, UnaryOperator.identity(), 1, System::nanoTime)
+                .start();
         node.startConsumers();
     }
 

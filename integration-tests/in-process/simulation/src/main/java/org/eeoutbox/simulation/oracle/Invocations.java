@@ -106,6 +106,20 @@ record Invocations(Facts facts) {
                                         : step.kind == Kind.NODE && step.end < decided));
     }
 
+    /** The causes are an unknown type, an unknown tenant, a stuck call, and the order check of a consumer that skips the type. */
+    boolean mayFailWithoutInvocation(Step send) {
+        Event event = requireNonNull(send.event);
+        boolean someoneSkips = send.consumer == null || !send.consumer.takes(event);
+        return (facts.rules().unknown() == Rules.Unknown.FAILS && !facts.isTakenOn(send.node, event))
+                || (facts.rules().rejectsLate() && someoneSkips)
+                || mayHaveBeenStuck(send)
+                || facts.history()
+                        .has(step -> step.kind == Kind.NO_TENANT
+                                && step.note.equals(event.tenant())
+                                && step.start < send.end
+                                && step.end > send.start);
+    }
+
     /** Whether attempts can have been used without an invocation, because an earlier one has ignored its interrupt. */
     boolean mayHaveBeenStuck(Step delivery) {
         List<Step> steps = facts.history()

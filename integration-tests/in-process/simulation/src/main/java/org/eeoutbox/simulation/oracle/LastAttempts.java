@@ -58,7 +58,7 @@ record LastAttempts(Facts facts, Invocations invocations) {
                 && send.end < later.start
                 && earlier.stream().allMatch(other -> other.end < send.start)
                 && !facts.isRowDisturbed(send, from, later.start)
-                && !new RowAttempts(facts, invocations).mayFailWithoutInvocation(send)
+                && !invocations.mayFailWithoutInvocation(send)
                 && !failed.isEmpty()
                 && failed.stream().allMatch(each -> invocations.mustCount(each, send) && !invocations.isPermanent(each))
                 && failedCalls(send).count() == failed.size();

@@ -30,6 +30,7 @@ public final class Oracle {
      */
     public List<Violation> violations(List<Row> rows) {
         Invocations invocations = new Invocations(facts);
+        Breakers breakers = new Breakers(facts, invocations);
         return Stream.of(
                         losses(rows),
                         repeats(),
@@ -37,13 +38,13 @@ public final class Oracle {
                         new Removals(facts).violations(rows),
                         new Retries(facts, invocations).violations(),
                         new MessageAttempts(facts, invocations).violations(),
-                        new RowAttempts(facts, invocations).violations(),
+                        new RowAttempts(facts, invocations, breakers).violations(),
                         new Partitions(facts).violations(),
                         interruptedCommits(invocations),
                         wrongTenants(),
                         callsDuringPauses(),
                         new Requests(facts).violations(rows),
-                        new Breakers(facts, invocations).violations(),
+                        breakers.violations(),
                         new LastAttempts(facts, invocations).violations())
                 .flatMap(each -> each)
                 .toList();
@@ -195,12 +196,15 @@ public final class Oracle {
     /** The nodes forget their calls before the probes, but on a loaded machine the call with another probe can be slow. */
     private boolean mayHaveBeenDiverted(Step produced, Step call) {
         History history = facts.history();
-        Optional<Step> forgotten = history.where(step -> step.kind == Kind.TIME_PASSES && step.start < produced.start).stream()
-                .reduce((earlier, later) -> later);
+        Optional<Step> forgotten =
+                history.where(step -> step.kind == Kind.TIME_PASSES && step.start < produced.start).stream()
+                        .reduce((earlier, later) -> later);
         return forgotten
                 .filter(since -> facts.rules()
                         .divertsAfter()
-                        .filter(limit -> Duration.between(since.startedAt, call.startedAt).compareTo(limit) >= 0)
+                        .filter(limit -> Duration.between(since.startedAt, call.startedAt)
+                                        .compareTo(limit)
+                                >= 0)
                         .isPresent())
                 .filter(since -> history.has(step -> step.kind == Kind.INVOKE
                         && !step.fromCopy

@@ -19,12 +19,14 @@ final class Outcomes {
     private final Facts facts;
     private final History history;
     private final Invocations invocations;
+    private final Breakers breakers;
     private final Set<Outcome> reached = EnumSet.noneOf(Outcome.class);
 
     Outcomes(Facts facts) {
         this.facts = facts;
         this.history = facts.history();
         this.invocations = new Invocations(facts);
+        this.breakers = new Breakers(facts, invocations);
     }
 
     Set<Outcome> find() {
@@ -139,7 +141,7 @@ final class Outcomes {
         }
         addIf(
                 invocations.during(copy).stream().anyMatch(each -> invocations.mustCount(each, copy))
-                        && new Breakers(facts, invocations).wasOpenThroughout(copy),
+                        && breakers.wasOpenThroughout(copy),
                 Outcome.FAILED_WITH_OPEN_BREAKER);
         if (direct.isEmpty()) {
             addIf(

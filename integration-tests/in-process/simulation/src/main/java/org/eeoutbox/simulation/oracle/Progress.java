@@ -27,7 +27,8 @@ public record Progress(History history) {
 
     /** Whether the original no longer waits for the consumer. */
     public boolean hasPassed(Consumer consumer, Event event) {
-        return history.isDelivered(event) || !history.has(step -> invokes(step, consumer, event) && !step.fromCopy && step.isOpen());
+        return history.isDelivered(event)
+                || !history.has(step -> invokes(step, consumer, event) && !step.fromCopy && step.isOpen());
     }
 
     private static boolean invokes(Step step, Consumer consumer, Event event) {

@@ -14,7 +14,7 @@ import org.eeoutbox.simulation.oracle.Step.Result;
  * Promise 7 for a local event or a parked copy: it is quarantined after its attempts, and no sooner or later. A row has one
  * count, so an attempt is one of the relay's sends, and the lowest limit among the consumers that fail applies.
  */
-record RowAttempts(Facts facts, Invocations invocations) {
+record RowAttempts(Facts facts, Invocations invocations, Breakers breakers) {
 
     Stream<Violation> violations() {
         History history = facts.history();
@@ -73,22 +73,8 @@ record RowAttempts(Facts facts, Invocations invocations) {
                         : rules.attemptsOf(requireNonNull(invocation.consumer)));
         int lowest =
                 send.consumer == null ? Collections.min(rules.attempts().values()) : rules.attemptsOf(send.consumer);
-        return Stream.concat(seen, Stream.of(lowest).filter(limit -> mayFailWithoutInvocation(send)))
+        return Stream.concat(seen, Stream.of(lowest).filter(limit -> invocations.mayFailWithoutInvocation(send)))
                 .toList();
-    }
-
-    /** The causes are an unknown type, an unknown tenant, a stuck call, and the order check of a consumer that skips the type. */
-    boolean mayFailWithoutInvocation(Step send) {
-        Event event = requireNonNull(send.event);
-        boolean someoneSkips = send.consumer == null || !send.consumer.takes(event);
-        return (facts.rules().unknown() == Rules.Unknown.FAILS && !facts.isTakenOn(send.node, event))
-                || (facts.rules().rejectsLate() && someoneSkips)
-                || invocations.mayHaveBeenStuck(send)
-                || facts.history()
-                        .has(step -> step.kind == Kind.NO_TENANT
-                                && step.note.equals(event.tenant())
-                                && step.start < send.end
-                                && step.end > send.start);
     }
 
     /** Counts backwards from a send, for as long as each earlier failure has certainly been stored. */
@@ -118,7 +104,7 @@ record RowAttempts(Facts facts, Invocations invocations) {
 
     /** The lowest limit among the consumers that have used an attempt. A failure of the inbox or an open breaker may excuse all. */
     private int certainLimit(Step send) {
-        if (new Breakers(facts, invocations).mayHaveBeenOpen(send.consumer, send)) {
+        if (breakers.mayHaveBeenOpen(send.consumer, send)) {
             return Integer.MAX_VALUE;
         }
         List<Step> all = invocations.during(send);

@@ -277,7 +277,11 @@ public final class Step {
     public String toString() {
         String whose = consumer == null
                 ? ""
-                : (kind == Kind.CALL || kind == Kind.INVOKE || kind == Kind.DEPLOYED || kind == Kind.CONSUMER_PAUSED || kind == Kind.SERVICE_DOWN
+                : (kind == Kind.CALL
+                                        || kind == Kind.INVOKE
+                                        || kind == Kind.DEPLOYED
+                                        || kind == Kind.CONSUMER_PAUSED
+                                        || kind == Kind.SERVICE_DOWN
                                 ? ""
                                 : "@")
                         + consumer;

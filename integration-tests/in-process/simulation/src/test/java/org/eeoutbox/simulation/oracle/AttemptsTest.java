@@ -47,7 +47,14 @@ class AttemptsTest {
 
     private List<Integer> broken(boolean local, Exhausted exhausted) {
         Rules rules = new Rules(
-                local, exhausted, Rules.Order.WARN, Rules.Unknown.SKIPPED, Optional.empty(), OracleTest.TWO_ATTEMPTS, Optional.empty(), false);
+                local,
+                exhausted,
+                Rules.Order.WARN,
+                Rules.Unknown.SKIPPED,
+                Optional.empty(),
+                OracleTest.TWO_ATTEMPTS,
+                Optional.empty(),
+                false);
         return new Oracle(rules, history, effects)
                 .violations(List.of()).stream()
                         .map(Violation::promise)

@@ -35,7 +35,15 @@ class OracleTest {
     private Rules rules = rules(false, Order.WARN);
 
     private static Rules rules(boolean local, Order order) {
-        return new Rules(local, Exhausted.PARKED, order, Unknown.SKIPPED, Optional.empty(), TWO_ATTEMPTS, Optional.empty(), false);
+        return new Rules(
+                local,
+                Exhausted.PARKED,
+                order,
+                Unknown.SKIPPED,
+                Optional.empty(),
+                TWO_ATTEMPTS,
+                Optional.empty(),
+                false);
     }
 
     private void deploy(Consumer consumer) {
@@ -300,7 +308,15 @@ class OracleTest {
 
     @Test
     void aWaitIsNoReasonToSkipAnEvent() {
-        rules = new Rules(false, Exhausted.DROPPED, Order.WARN, Unknown.SKIPPED, Optional.empty(), TWO_ATTEMPTS, Optional.empty(), false);
+        rules = new Rules(
+                false,
+                Exhausted.DROPPED,
+                Order.WARN,
+                Unknown.SKIPPED,
+                Optional.empty(),
+                TWO_ATTEMPTS,
+                Optional.empty(),
+                false);
         deploy(BILLING);
         fail(receive(produce(1)), call -> call.asksToWait(Duration.ZERO));
 

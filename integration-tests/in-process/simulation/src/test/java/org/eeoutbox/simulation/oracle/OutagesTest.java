@@ -38,7 +38,9 @@ class OutagesTest {
     }
 
     private Step ofRow(Kind kind, Event about, String node) {
-        return about(kind, about, node).row(new UUID(0, about.name().hashCode())).begin();
+        return about(kind, about, node)
+                .row(new UUID(0, about.name().hashCode()))
+                .begin();
     }
 
     private void send(Event copy, String node, UnaryOperator<Step> ending) {
