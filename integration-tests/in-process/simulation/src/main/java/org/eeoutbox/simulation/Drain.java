@@ -182,14 +182,9 @@ final class Drain {
         if (unknown && cluster.consumers().stream().noneMatch(consumer -> consumer.takes(row.event()))) {
             operator.discard(row);
         } else if (unknown || (row.errorKind().equals("running") && !cluster.isDelivering(row.id()))) {
-            hurry(row);
+            Step hurry = world.history().step(Step.Kind.HURRY).of(row.event()).begin();
+            world.tables().makeDue(row);
+            hurry.end(Step.Result.OK);
         }
-    }
-
-    /** Lets the time pass for which a row waits. */
-    void hurry(Row row) {
-        Step hurry = world.history().step(Step.Kind.HURRY).of(row.event()).begin();
-        world.tables().makeDue(row);
-        hurry.end(Step.Result.OK);
     }
 }

@@ -180,7 +180,7 @@ final class Incident {
     /** Without an operator, the consumer must get its events directly again. */
     private void watchRecovery(Consumer consumer) {
         skipWhenIdle();
-        world.tables().unpublished().stream().filter(Incident::waitsForBreaker).forEach(drains.get()::hurry);
+        world.tables().unpublished().stream().filter(Incident::waitsForBreaker).forEach(world.tables()::makeDue);
         watchDirectCalls(consumer, false, parked -> skipWhenIdle());
     }
 

@@ -120,6 +120,23 @@ record Invocations(Facts facts) {
                                 && step.end > send.start);
     }
 
+    /**
+     * Whether a direct call can have been so slow that its event went on without it, before the consumer's next call. Another
+     * node then does not know how it has ended, and neither does the original if the consumer is no longer diverted.
+     */
+    boolean mayHaveBeenLeftBehind(Step call, Step next) {
+        Step first = facts.history()
+                .where(step -> step.isAbout(requireNonNull(call.event)))
+                .get(0);
+        return !call.fromCopy
+                && requireNonNull(call.consumer).hasInbox()
+                && facts.rules()
+                        .divertsAfter()
+                        .filter(limit ->
+                                Duration.between(first.startedAt, next.startedAt).compareTo(limit) >= 0)
+                        .isPresent();
+    }
+
     /** Whether attempts can have been used without an invocation, because an earlier one has ignored its interrupt. */
     boolean mayHaveBeenStuck(Step delivery) {
         List<Step> steps = facts.history()

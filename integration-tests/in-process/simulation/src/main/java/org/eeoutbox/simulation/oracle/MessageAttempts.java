@@ -64,8 +64,12 @@ record MessageAttempts(Facts facts, Invocations invocations) {
             return Optional.empty();
         }
         int limit = exhausted == Exhausted.PARKED ? 1 : facts.rules().attemptsOf(consumer);
-        int used = 0;
-        for (Step invocation : invocationsOf(message, consumer)) {
+        List<Step> all = invocationsOf(message, consumer);
+        for (Step invocation : all) {
+            long used = all.stream()
+                    .filter(earlier -> earlier.start < invocation.start && invocations.mustCount(earlier, message))
+                    .filter(earlier -> !invocations.mayHaveBeenLeftBehind(earlier, invocation))
+                    .count();
             int messages = facts.history()
                     .where(step -> step.kind == Kind.RECEIVE
                             && step.node.equals(message.node)
@@ -73,11 +77,10 @@ record MessageAttempts(Facts facts, Invocations invocations) {
                             && step.start < invocation.start
                             && step.end > message.start)
                     .size();
-            if (used >= limit * messages) {
+            if (used >= (long) limit * messages) {
                 return Optional.of(consumer + " was called with " + message.event + " after " + used
                         + " failed attempts; the limit is " + limit + ".");
             }
-            used += invocations.mustCount(invocation, message) ? 1 : 0;
         }
         return Optional.empty();
     }
