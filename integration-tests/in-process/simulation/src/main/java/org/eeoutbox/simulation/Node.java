@@ -59,8 +59,14 @@ final class Node {
     }
 
     void start(Broker broker) {
-        var node =
-                new SimulatedHost(application, world.site().source(), this::newThread, this::recording, SPEED).start();
+        var node = new SimulatedHost(
+                        application,
+                        world.site().source(),
+                        this::newThread,
+                        this::recording,
+                        SPEED,
+                        world.conditions()::consumerNanoTime)
+                .start();
         running = node;
         if (!world.settings().local()) {
             node.delivery().orElseThrow().subscribe(Settings.CHANNEL, broker.join(name));
@@ -98,7 +104,7 @@ final class Node {
     }
 
     void call(Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
-        world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload);
+        world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload, metadata);
     }
 
     /** Describes a call on this node. */

@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,6 +74,9 @@ public final class Simulation implements Callable<Integer> {
     @Option(names = "--parallel", paramLabel = "N", description = "seeds that run at once (default 20)")
     int parallel = 20;
 
+    @Option(names = "--outages", description = "run only those of the seeds that are made for outages of a service")
+    boolean outages;
+
     @Option(names = "--fail-fast", description = "stop at the first seed that breaks a promise")
     boolean failFast;
 
@@ -100,6 +104,11 @@ public final class Simulation implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         if (seeds < 1 || times < 1 || parallel < 1 || from < 0) {
             System.err.println("--seeds, --times and --parallel must be at least 1, and --from at least 0.");
+            return CommandLine.ExitCode.USAGE;
+        }
+        if (blocks().isEmpty()) {
+            System.err.println("None of these seeds is made for outages. The last 12 of every "
+                    + Deployments.DEFAULT_SEEDS + " are, so raise --seeds or omit --outages.");
             return CommandLine.ExitCode.USAGE;
         }
         long start = System.nanoTime();
@@ -158,13 +167,17 @@ public final class Simulation implements Callable<Integer> {
                 .toList();
     }
 
-    /** The seeds, grouped by the deployment that they share. */
+    /** The seeds, grouped by the deployment that they share. Those for outages come first, since they wait longest. */
     private List<List<Long>> blocks() {
-        return List.copyOf(LongStream.range(from, from + seeds)
+        return LongStream.range(from, from + seeds)
+                .filter(seed -> !outages || Deployments.isForOutages(seed))
                 .boxed()
                 .collect(
                         Collectors.groupingBy(seed -> seed / Deployments.SEEDS_EACH, TreeMap::new, Collectors.toList()))
-                .values());
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(block -> !Deployments.isForOutages(block.get(0))))
+                .toList();
     }
 
     private void work(Site site, Queue<List<Long>> blocks, Consumer<String> reports) {

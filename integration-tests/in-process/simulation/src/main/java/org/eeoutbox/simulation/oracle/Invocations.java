@@ -106,6 +106,37 @@ record Invocations(Facts facts) {
                                         : step.kind == Kind.NODE && step.end < decided));
     }
 
+    /** The causes are an unknown type, an unknown tenant, a stuck call, and the order check of a consumer that skips the type. */
+    boolean mayFailWithoutInvocation(Step send) {
+        Event event = requireNonNull(send.event);
+        boolean someoneSkips = send.consumer == null || !send.consumer.takes(event);
+        return (facts.rules().unknown() == Rules.Unknown.FAILS && !facts.isTakenOn(send.node, event))
+                || (facts.rules().rejectsLate() && someoneSkips)
+                || mayHaveBeenStuck(send)
+                || facts.history()
+                        .has(step -> step.kind == Kind.NO_TENANT
+                                && step.note.equals(event.tenant())
+                                && step.start < send.end
+                                && step.end > send.start);
+    }
+
+    /**
+     * Whether a direct call can have been so slow that its event went on without it, before the consumer's next call. Another
+     * node then does not know how it has ended, and neither does the original if the consumer is no longer diverted.
+     */
+    boolean mayHaveBeenLeftBehind(Step call, Step next) {
+        Step first = facts.history()
+                .where(step -> step.isAbout(requireNonNull(call.event)))
+                .get(0);
+        return !call.fromCopy
+                && requireNonNull(call.consumer).hasInbox()
+                && facts.rules()
+                        .divertsAfter()
+                        .filter(limit ->
+                                Duration.between(first.startedAt, next.startedAt).compareTo(limit) >= 0)
+                        .isPresent();
+    }
+
     /** Whether attempts can have been used without an invocation, because an earlier one has ignored its interrupt. */
     boolean mayHaveBeenStuck(Step delivery) {
         List<Step> steps = facts.history()

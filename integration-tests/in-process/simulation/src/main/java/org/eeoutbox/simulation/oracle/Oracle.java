@@ -24,12 +24,13 @@ public final class Oracle {
     }
 
     /**
-     * Checks every promise but number 5.
+     * Checks every promise but 5 and 13, which need the run to go on until they are kept.
      *
      * @param rows all that the outbox's tables hold
      */
     public List<Violation> violations(List<Row> rows) {
         Invocations invocations = new Invocations(facts);
+        Breakers breakers = new Breakers(facts, invocations);
         return Stream.of(
                         losses(rows),
                         repeats(),
@@ -37,12 +38,14 @@ public final class Oracle {
                         new Removals(facts).violations(rows),
                         new Retries(facts, invocations).violations(),
                         new MessageAttempts(facts, invocations).violations(),
-                        new RowAttempts(facts, invocations).violations(),
+                        new RowAttempts(facts, invocations, breakers).violations(),
                         new Partitions(facts).violations(),
                         interruptedCommits(invocations),
                         wrongTenants(),
                         callsDuringPauses(),
-                        new Requests(facts).violations(rows))
+                        new Requests(facts).violations(rows),
+                        breakers.violations(),
+                        new LastAttempts(facts, invocations).violations())
                 .flatMap(each -> each)
                 .toList();
     }
@@ -173,7 +176,8 @@ public final class Oracle {
                 .filter(call -> !mayShowGap(requireNonNull(call.consumer), probe))
                 .filter(call -> steps.stream()
                         .noneMatch(step -> step.kind == Kind.CALL && !step.fromCopy && step.consumer == call.consumer))
-                .filter(call -> !mayHaveTimedOut(steps.get(0), call))
+                .filter(call -> !mayHaveTimedOut(steps.get(0), call) && !mayHaveBeenDiverted(steps.get(0), call))
+                .filter(call -> !mayHaveMetOpenBreaker(steps, call))
                 .map(call -> new Violation(
                         5, probe.aggregate(), probe + " was parked for " + call.consumer + " although nothing failed."))
                 .findFirst();
@@ -187,6 +191,34 @@ public final class Oracle {
                         || facts.orderedWith(probe)
                                 .anyMatch(other -> other.sequence() == probe.sequence() - 1
                                         && facts.wasPassedOver(consumer, other, Step.OPEN)));
+    }
+
+    /** The nodes forget their calls before the probes, but on a loaded machine the call with another probe can be slow. */
+    private boolean mayHaveBeenDiverted(Step produced, Step call) {
+        History history = facts.history();
+        Optional<Step> forgotten =
+                history.where(step -> step.kind == Kind.TIME_PASSES && step.start < produced.start).stream()
+                        .reduce((earlier, later) -> later);
+        return forgotten
+                .filter(since -> facts.rules()
+                        .divertsAfter()
+                        .filter(limit -> Duration.between(since.startedAt, call.startedAt)
+                                        .compareTo(limit)
+                                >= 0)
+                        .isPresent())
+                .filter(since -> history.has(step -> step.kind == Kind.INVOKE
+                        && !step.fromCopy
+                        && step.consumer == call.consumer
+                        && step.start > since.start))
+                .isPresent();
+    }
+
+    /** A node's breaker stays open until a call succeeds there, and the other node may have delivered all copies. */
+    private boolean mayHaveMetOpenBreaker(List<Step> ofProbe, Step call) {
+        Breakers breakers = new Breakers(facts, new Invocations(facts));
+        return ofProbe.stream()
+                .filter(step -> (step.kind == Kind.RECEIVE || step.isSend()) && step.consumer == null)
+                .anyMatch(original -> breakers.mayHaveBeenOpen(call.consumer, original));
     }
 
     private boolean mayHaveTimedOut(Step from, Step to) {
