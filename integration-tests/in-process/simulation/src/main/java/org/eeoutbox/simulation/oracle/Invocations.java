@@ -132,8 +132,9 @@ record Invocations(Facts facts) {
                 && requireNonNull(call.consumer).hasInbox()
                 && facts.rules()
                         .divertsAfter()
-                        .filter(limit ->
-                                Duration.between(first.startedAt, next.startedAt).compareTo(limit) >= 0)
+                        .filter(limit -> Duration.between(first.startedAt, next.startedAt)
+                                        .compareTo(limit)
+                                >= 0)
                         .isPresent();
     }
 
