@@ -57,9 +57,27 @@ public final class PauseCheck {
         if (pauses == null || !isDue(event) || pauses.catchUp() || !needsDefaultStore(event)) {
             return true;
         }
-        Exception cause = new OutboxStoreException("The database is unavailable, so no consumer was called.");
-        event.whole().withoutParking(new Verdict.Failure(Verdict.Kind.OUTAGE, channel.name(), cause));
+        event.whole().withoutParking(outage(channel.name(), "no consumer was called"));
         return false;
+    }
+
+    /** The same for one consumer's turn. Its inbox needs the store, even if the channel's other consumers do not. */
+    boolean admits(Delivery event, Recipient consumer) {
+        PauseReader pauses = reader;
+        if (pauses == null
+                || !pauses.isInDoubt()
+                || !consumer.consumer().isIdempotent()
+                || !isInDefaultStore(event)
+                || pauses.catchUp()) {
+            return true;
+        }
+        event.entry(consumer.name()).withoutParking(outage(consumer.name(), "the consumer was not called"));
+        return false;
+    }
+
+    private static Verdict outage(String where, String consequence) {
+        Exception cause = new OutboxStoreException("The database is unavailable, so " + consequence + ".");
+        return new Verdict.Failure(Verdict.Kind.OUTAGE, where, cause);
     }
 
     /** Takes note of how a run has ended. */
@@ -84,13 +102,17 @@ public final class PauseCheck {
         return routes.hasSeveralStores() ? event.store() : routes.defaultStore();
     }
 
-    /** With tenants, a broker's message may be the first that shows another store. */
     private boolean needsDefaultStore(Delivery event) {
+        return (needsTables || event.row() != null) && isInDefaultStore(event);
+    }
+
+    /** With tenants, a broker's message may be the first that shows another store. */
+    private boolean isInDefaultStore(Delivery event) {
         LocalRow row = event.row();
         if (row != null) {
             return row.store().is(routes.defaultStore());
         }
         Tables store = routes.hasTenants() ? event.store() : routes.defaultStore();
-        return needsTables && store != null && store.is(routes.defaultStore());
+        return store != null && store.is(routes.defaultStore());
     }
 }

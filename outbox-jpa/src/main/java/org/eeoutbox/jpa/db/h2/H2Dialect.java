@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.db.h2;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.ConcurrentModificationException;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -121,6 +122,16 @@ public final class H2Dialect implements Dialect {
                 + ") r WHERE n IN (?, ?)";
         // Not by LOWER(n), which depends on the default locale.
         String name = names.value(relation);
-        return Sql.verbatim(connection).exists(query, name, names.areQuoted() ? name : name.toUpperCase(Locale.ROOT));
+        String folded = names.areQuoted() ? name : name.toUpperCase(Locale.ROOT);
+        for (int tries = 1; ; tries++) {
+            try {
+                return Sql.verbatim(connection).exists(query, name, folded);
+            } catch (SQLException e) {
+                // H2 reads a table's indexes without a lock, while another node may be creating one.
+                if (!(e.getCause() instanceof ConcurrentModificationException) || tries == 5) {
+                    throw e;
+                }
+            }
+        }
     }
 }

@@ -233,6 +233,31 @@ abstract class PauseContract extends Deployed {
         endOutageWithEventsWaiting(node, source, onFailure);
     }
 
+    /** The mailer has no inbox, so the channel makes calls during an outage. The first of them finds the database back. */
+    @Test
+    void aDatabaseThatReturnsJustBeforeACallDoesNotLetThePausedOneThrough() throws SQLException {
+        deploy(Source.CONNECTOR, "retry");
+        pause("billing");
+        stopNodes();
+        Link link = new Link();
+        link.setCut(true);
+        Node node = startNode(link);
+        node.awaitHeartbeats(3);
+        node.stopHeartbeats();
+        node.engine().observe(call -> {
+            link.setCut(false);
+            return failure -> {};
+        });
+
+        receive(node);
+
+        eventually(() -> node.isPaused("billing") || !Shop.SEEN.isEmpty());
+        assertThat(Shop.SEEN).isEmpty();
+        resume("billing");
+        node.startHeartbeats();
+        awaitInOrder("billing");
+    }
+
     /** A broker's messages are retried without a heartbeat, so none comes to help. */
     private void endOutageWithEventsWaiting(Node node, Source source, String onFailure) throws SQLException {
         if (source == Source.LOCAL) {
