@@ -16,20 +16,20 @@ public record IsolationSettings(Optional<Duration> parkSlowerThan, boolean circu
 
     public static final IsolationSettings NONE = new IsolationSettings(Optional.empty(), false);
 
-    /** These settings, overridden by the keys of all channels, of one channel or of one consumer. */
-    IsolationSettings with(ConfigReader config, String scope) {
+    /** Reads the keys of all channels, of one channel or of one consumer. */
+    static IsolationSettings read(ConfigReader config, String scope, IsolationSettings fallback) {
         SettingValue limit = config.get(Setting.CONSUMER_PARK_SLOWER_THAN, scope);
         SettingValue breaker = config.get(Setting.CONSUMER_CIRCUIT_BREAKER, scope);
-        Optional<Duration> slowerThan = parkSlowerThan;
+        Optional<Duration> slowerThan = fallback.parkSlowerThan();
         if (limit.isSet()) {
             slowerThan = limit.is("off") ? Optional.empty() : Optional.of(limit.duration());
         }
-        return new IsolationSettings(slowerThan, breaker.isSet() ? breaker.flag() : circuitBreaker);
+        return new IsolationSettings(slowerThan, breaker.isSet() ? breaker.flag() : fallback.circuitBreaker());
     }
 
     /** For a channel that does not park. The general keys apply only to those that do, so they are not checked. */
     static void requireOff(ConfigReader config, String scope, ConsumerSettings channel) {
-        IsolationSettings own = NONE.with(config, scope);
+        IsolationSettings own = read(config, scope, NONE);
         if (!own.equals(NONE)) {
             Setting set = own.circuitBreaker() ? Setting.CONSUMER_CIRCUIT_BREAKER : Setting.CONSUMER_PARK_SLOWER_THAN;
             throw new OutboxConfigurationException("'" + set.key(scope) + "' needs parking, which the channel '"

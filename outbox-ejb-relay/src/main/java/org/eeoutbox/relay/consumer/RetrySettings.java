@@ -149,7 +149,7 @@ public final class RetrySettings {
                 attempts(scope, fallback.attempts()),
                 ownDelays || fallback.ownDelays(),
                 List.copyOf(rules),
-                fallback.isolation().with(reader, scope));
+                IsolationSettings.read(reader, scope, fallback.isolation()));
     }
 
     private List<String> entries(Setting setting, String scope, Predicate<Setting> replaced) {

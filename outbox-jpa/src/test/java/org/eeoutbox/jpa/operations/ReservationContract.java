@@ -207,7 +207,7 @@ abstract class ReservationContract {
         assertThat(claimable()).isEmpty();
 
         assertThat(status().state()).isEqualTo(ChannelStatus.State.OK);
-        assertThat(status().reason()).endsWith("Events in slow calls: 1.");
+        assertThat(status().reason()).endsWith("Events in slow calls, or next for one: 1.");
         assertThat(operations.release(A, WHY).explanation()).startsWith("A consumer is processing");
         assertThat(claimable()).isEmpty();
     }

@@ -107,7 +107,10 @@ class ConsumerPagesTest extends EmbeddedConsole {
     }
 
     @ParameterizedTest
-    @CsvSource({"running, running, Events in slow calls: 1", "retry, unknown-type, knows their type: 1"})
+    @CsvSource({
+        "running, running, 'Events in slow calls, or next for one: 1'",
+        "retry, unknown-type, knows their type: 1"
+    })
     void aWaitWithoutAFailureDoesNotReadAsOne(String reason, String kind, String overview) {
         TABLES.postpone(reason, kind);
 

@@ -24,6 +24,7 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.consumer.IsolationSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -180,7 +181,8 @@ class ConfigurationPageTest {
                         "relay.consumer.ConsumerSettings",
                         new ConfigReader(config),
                         "orders",
-                        ConsumerSettings.OnFailure.RETRY));
+                        ConsumerSettings.OnFailure.RETRY),
+                read("relay.consumer.IsolationSettings", new ConfigReader(config), "orders", IsolationSettings.NONE));
     }
 
     /** The readers are private to their packages. */

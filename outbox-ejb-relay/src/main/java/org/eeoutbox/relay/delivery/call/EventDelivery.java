@@ -91,7 +91,9 @@ final class EventDelivery extends Delivery {
         }
         for (Recipient consumer : channel.suspectsLast()) {
             Entry entry = entry(consumer.name());
-            if (entry.awaitsTurn() && channel.pauseCheck().admits(this, consumer) && serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
+            if (entry.awaitsTurn()
+                    && channel.pauseCheck().admits(this, consumer)
+                    && serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
                 return false;
             }
         }

@@ -9,7 +9,7 @@ final class CallHistory {
     /** When it has last been of use. */
     long touchedAt;
 
-    /** How long a call may take before it diverts the consumer, if slow calls have succeeded; otherwise zero. */
+    /** How long a call may take before it diverts the consumer, if its last calls were slow and have succeeded; otherwise zero. */
     long toleratedNanos;
 
     /** Whether events have been diverted and no parked copy has been offered since, and from when. */

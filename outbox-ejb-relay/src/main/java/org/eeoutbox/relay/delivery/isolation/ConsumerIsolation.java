@@ -38,6 +38,12 @@ public final class ConsumerIsolation {
     /** If other nodes deliver all parked copies, this one has only a new event to find out whether the consumer has recovered. */
     private static final long DIRECT_PROBE_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** A node may start during an outage. Within this time, the events that a circuit breaker has postponed come due and show that. */
+    private static final long AFTER_START_NANOS = Duration.ofSeconds(35).toNanos();
+
+    /** Quicker calls are not worth a thread of their own. */
+    private static final long QUICK_NANOS = Duration.ofMillis(20).toNanos();
+
     private final Config config;
     private final IsolationLog log;
     private final LongSupplier clock;
@@ -54,6 +60,11 @@ public final class ConsumerIsolation {
     private volatile boolean blank = true;
 
     private volatile long suspectUntil;
+    private volatile long lastSuccessNanos;
+    private volatile boolean hasSucceeded;
+
+    /** When a last attempt was first due on this node; null before that. */
+    private @Nullable Long firstLastAttemptAt;
 
     public ConsumerIsolation(Config config, IsolationLog log, LongSupplier nanoClock) {
         this.config = config;
@@ -67,9 +78,20 @@ public final class ConsumerIsolation {
         return clock.getAsLong();
     }
 
-    /** Whether its calls have been hanging or failing slowly within the last ten minutes. */
+    /** Whether it has been in trouble within the last ten minutes, or has been catching up since. */
     public boolean isSuspect() {
         return !blank && now() - suspectUntil < 0;
+    }
+
+    /** Whether a suspect's call that has run for so long leaves the channel's threads. It probably takes as long as the last one. */
+    boolean isNotQuick(long elapsedNanos) {
+        return Math.max(elapsedNanos, lastSuccessNanos) >= QUICK_NANOS;
+    }
+
+    /** Whether it is a suspect, other than one whose calls are slow and succeed. */
+    synchronized boolean isInTrouble(@Nullable String tenant) {
+        CallHistory history = find(tenant);
+        return isSuspect() && (history == null || history.toleratedNanos == 0);
     }
 
     /** Whether a tenant's new events are parked without a call. */
@@ -116,14 +138,15 @@ public final class ConsumerIsolation {
     }
 
     /** A parked copy is about to be called. Returns null unless the circuit breaker is open. */
-    OutageBreaker.@Nullable Answer offerCopy(@Nullable String tenant, Object aggregate) {
-        if (!parksEvents(tenant)) {
+    OutageBreaker.@Nullable Answer offerCopy(@Nullable String tenant, Object aggregate, boolean retry) {
+        // It stays a suspect while its backlog drains.
+        if (!parksEvents(tenant) && (retry || !isSuspect())) {
             return null;
         }
         synchronized (this) {
             CallHistory history = touch(tenant);
             history.awaitsCopy = false;
-            if (history.diversion.awaitsSuccess()) {
+            if (config.diverts()) {
                 suspectUntil = now() + MEMORY_NANOS;
             }
             return history.breaker.isOpen() ? history.breaker.ask(aggregate, now()) : null;
@@ -139,7 +162,14 @@ public final class ConsumerIsolation {
         }
     }
 
+    /** Whether a last attempt has to wait, because the circuit breaker may be about to open. */
     synchronized boolean isUndecided(@Nullable String tenant) {
+        if (config.settings().circuitBreaker() && !hasSucceeded) {
+            firstLastAttemptAt = firstLastAttemptAt == null ? now() : firstLastAttemptAt;
+            if (now() - firstLastAttemptAt < AFTER_START_NANOS) {
+                return true;
+            }
+        }
         CallHistory history = find(tenant);
         return history != null && history.breaker.isUndecided(now());
     }
@@ -208,10 +238,14 @@ public final class ConsumerIsolation {
         boolean tooSlow = config.settings().parkSlowerThan().isPresent() && isOverdue(tenant, nanos);
         boolean tolerated =
                 config.diverts() && !tooSlow && nanos >= config.slowAfter().toNanos();
+        if (!hasSucceeded) {
+            hasSucceeded = true;
+        }
         if (blank && !tooSlow && !tolerated) {
             return;
         }
         synchronized (this) {
+            lastSuccessNanos = nanos;
             slowTenants.clear();
             failedTenants.clear();
             CallHistory history = tooSlow || tolerated ? touch(tenant) : find(tenant);
@@ -227,10 +261,9 @@ public final class ConsumerIsolation {
             history.diversion.success();
             if (tooSlow) {
                 trouble(tenant, /* retry= */ false, "a call has taken", nanos);
-            } else if (tolerated) {
-                history.toleratedNanos = Math.max(history.toleratedNanos, 2 * nanos);
-                suspectUntil = now();
             }
+            // Calls that have hung also succeed when their service comes back, but quick ones follow them.
+            history.toleratedNanos = tolerated ? Math.max(history.toleratedNanos, 2 * nanos) : 0;
             if (history.loggedAsDiverted && !history.diversion.isOn(now())) {
                 history.loggedAsDiverted = false;
                 log.recovered(tenant);

@@ -36,9 +36,6 @@ public final class ConsumerTurn implements CallTerms {
         RETRIED_COPY
     }
 
-    /** A suspect's call that takes longer leaves the channel's threads. Quicker ones are not worth a thread of their own. */
-    private static final long QUICK_NANOS = Duration.ofMillis(100).toNanos();
-
     private final ConsumerIsolation isolation;
     private final TypedConsumer consumer;
     private final Route route;
@@ -86,7 +83,7 @@ public final class ConsumerTurn implements CallTerms {
         if (attempt.last() && isolation.isUndecided(tenant())) {
             return Verdict.NotCalled.OUTAGE_SUSPECTED;
         }
-        OutageBreaker.Answer answer = isolation.offerCopy(tenant(), aggregate());
+        OutageBreaker.Answer answer = isolation.offerCopy(tenant(), aggregate(), isRetry());
         if (answer == null || answer == OutageBreaker.Answer.PROBE) {
             return null;
         }
@@ -102,7 +99,7 @@ public final class ConsumerTurn implements CallTerms {
 
     /** What follows if the scheduler has no room for the call. */
     public Verdict withoutRoom(Watch watch, BooleanSupplier withdrawn) {
-        BooleanSupplier parks = () -> subject == Subject.EVENT && isolation.isSuspect();
+        BooleanSupplier parks = () -> subject == Subject.EVENT && isolation.isInTrouble(tenant());
         if (parks.getAsBoolean()) {
             return Verdict.NotCalled.DIVERTED;
         }
@@ -220,6 +217,6 @@ public final class ConsumerTurn implements CallTerms {
             hangs = true;
             isolation.hangs(tenant(), isRetry(), elapsedNanos);
         }
-        return hangs || (suspect && elapsedNanos >= QUICK_NANOS) || isolation.awaitsSuccess(tenant());
+        return hangs || (suspect && isolation.isNotQuick(elapsedNanos)) || isolation.awaitsSuccess(tenant());
     }
 }

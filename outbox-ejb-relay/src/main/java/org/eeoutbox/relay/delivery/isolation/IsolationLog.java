@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** Logs the changes of one consumer's {@link ConsumerIsolation}. Thread-safe. */
 public record IsolationLog(String channel, String consumer, LogLimiter limiter) {
 
-    /** Returns whether it was logged, which happens once a minute at most. */
+    /** Returns whether it was logged. Relapses are rare by themselves, but there may be any number of tenants. */
     boolean diverted(@Nullable String tenant, String what, Duration time) {
-        return ConsumerLog.DIVERTED.limited(
-                limiter, consumer, null, consumer, channel, of(tenant), what + " " + LogText.of(time));
+        String cause = what + " " + LogText.of(time);
+        if (tenant != null) {
+            return ConsumerLog.DIVERTED.limited(limiter, consumer, null, consumer, channel, of(tenant), cause);
+        }
+        ConsumerLog.DIVERTED.log(null, consumer, channel, "", cause);
+        return true;
     }
 
     void recovered(@Nullable String tenant) {

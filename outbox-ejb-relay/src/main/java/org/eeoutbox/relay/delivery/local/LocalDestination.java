@@ -150,14 +150,15 @@ public final class LocalDestination implements Destination {
     @Override
     public boolean isBackedUp() {
         boolean ofCopies = !shared.consumers().batches();
-        return shared.source().hasDeferredJobs() || (ofCopies && shared.scheduler().hasCallsApart());
+        return shared.source().hasDeferredJobs()
+                || (ofCopies && shared.scheduler().hasCallsApart());
     }
 
     @Override
     public String progress(OutboxEvent event) {
         Job job = sends.get(event.id());
         if (job != null && shared.scheduler().isDeferred(job)) {
-            return "It is next, but its consumer's calls are slow or failing, so it has not been called yet.";
+            return "It is next, and waits because its consumer's calls are slow or failing.";
         }
         return Optional.ofNullable(job)
                 .flatMap(shared.scheduler()::progress)

@@ -41,7 +41,7 @@ final class CallLimit {
                 .filter(run -> Objects.equals(run.terms().tenant(), terms.tenant()))
                 .filter(run -> terms.isSuspect() ? run.apart || run.terms().isSuspect() : !run.apart)
                 .toList();
-        boolean expectedSlow = alike.stream().anyMatch(run -> run.slow);
+        boolean expectedSlow = alike.stream().anyMatch(run -> run.callIsSlow);
         if (own.size() >= threads.mostCalls(expectedSlow) || (terms.isSuspect() && areEnough(alike, terms, now))) {
             return Room.NONE;
         }
@@ -57,7 +57,7 @@ final class CallLimit {
 
     /** Whether the consumer has a slow call. */
     private boolean isApplied(String consumer, Collection<Run> runs) {
-        return threads.slow() > 0 && runs.stream().anyMatch(run -> run.slow && run.isCalling(consumer));
+        return threads.slow() > 0 && runs.stream().anyMatch(run -> run.callIsSlow && run.isCalling(consumer));
     }
 
     /** Calls that have timed out do not count, or nothing would ever find out that the consumer has recovered. */

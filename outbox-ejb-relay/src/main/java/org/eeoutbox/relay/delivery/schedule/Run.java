@@ -39,6 +39,9 @@ final class Run {
     /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
     boolean apart;
 
+    /** Its calls of the current consumer are slow, and not only those of an earlier one. */
+    boolean callIsSlow;
+
     /** Its current call counts in the {@link PoolReserve}. */
     boolean inReserve;
 
@@ -108,6 +111,7 @@ final class Run {
     }
 
     void begin(Call begun, CallTerms ofCall, long now) {
+        callIsSlow &= hasCalled(begun.consumer());
         call = begun;
         terms = ofCall;
         consumer = begun.consumer();

@@ -427,6 +427,7 @@ public final class Scheduler {
             markSlow(run);
         }
         run.apart = true;
+        callIsSlow(run);
         threads.addApart(1);
         gate.movedApart(run.job.task, wasSlow);
         capacityGrew = true;
@@ -437,6 +438,11 @@ public final class Scheduler {
         run.slow = true;
         threads.addSlow(1);
         unload(run);
+    }
+
+    /** The run's current call is slow. The run may have been slow before. */
+    void callIsSlow(Run run) {
+        run.callIsSlow = true;
         limit.count(run, runs);
     }
 

@@ -85,9 +85,11 @@ final class Watchdog {
         }
         run.describe(now).ifPresent(call -> logSlow(call, run));
         if (run.slow) {
+            run.call().ifPresent(call -> scheduler.callIsSlow(run));
             return false;
         }
         scheduler.replace(run);
+        run.call().ifPresent(call -> scheduler.callIsSlow(run));
         if (threads.areAllSlow()) {
             int all = threads.mostCalls(/* expectedSlow= */ true);
             ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), all, advice());

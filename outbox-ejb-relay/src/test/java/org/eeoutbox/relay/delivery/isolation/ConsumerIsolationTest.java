@@ -95,11 +95,62 @@ class ConsumerIsolationTest {
         billing.succeeded(null, 10 * SECOND);
         billing.succeeded(null, 6 * SECOND);
 
-        assertThat(billing.parksEvents(null) || billing.isSuspect()).isFalse();
+        assertThat(billing.parksEvents(null) || billing.isInTrouble(null)).isFalse();
         assertThat(billing.isOverdue(null, 20 * SECOND - 1)).isFalse();
         assertThat(billing.isOverdue(null, 20 * SECOND)).isTrue();
         clock.addAndGet(TEN_MINUTES);
         assertThat(billing.isOverdue(null, 5 * SECOND)).isTrue();
+    }
+
+    @Test
+    void hangingCallsThatSucceedAtTheRecoveryDoNotHideTheNextHang() {
+        billing.hangs(null, false, 5 * SECOND);
+        billing.succeeded(null, 55 * SECOND);
+
+        billing.succeeded(null, MILLI);
+
+        assertThat(billing.isOverdue(null, 5 * SECOND)).isTrue();
+        assertThat(billing.isInTrouble(null)).isTrue();
+    }
+
+    @Test
+    void itCatchesUpOnItsOwnThreadsForAsLongAsThatTakesUnlessItsCallsAreQuick() {
+        billing = with(new Config(true, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
+        IntStream.range(0, 6).forEach(order -> billing.countFailure(null, order, false, 0));
+        billing.offerCopy(null, "probe", false);
+        billing.succeeded(null, 20 * MILLI);
+        assertThat(billing.isNotQuick(0)).isTrue();
+
+        for (int i = 0; i < 3; i++) {
+            clock.addAndGet(TEN_MINUTES - 1);
+            billing.offerCopy(null, "backlog", false);
+        }
+
+        assertThat(billing.isSuspect()).isTrue();
+        billing.succeeded(null, 20 * MILLI - 1);
+        assertThat(billing.isNotQuick(0)).isFalse();
+        assertThat(billing.isNotQuick(20 * MILLI)).isTrue();
+        clock.addAndGet(TEN_MINUTES - 1);
+        billing.offerCopy(null, "poison", true);
+        clock.incrementAndGet();
+        assertThat(billing.isSuspect()).isFalse();
+    }
+
+    @Test
+    void afterAStartALastAttemptWaitsForASuccessOrFor35Seconds() {
+        assertThat(billing.isUndecided(null)).isFalse();
+        Config breaker = new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true));
+        billing = with(breaker);
+        ConsumerIsolation working = with(breaker);
+        working.succeeded(null, MILLI);
+        clock.addAndGet(TEN_MINUTES);
+
+        assertThat(billing.isUndecided(null)).isTrue();
+        assertThat(working.isUndecided(null)).isFalse();
+        clock.addAndGet(35 * SECOND - 1);
+        assertThat(billing.isUndecided(null)).isTrue();
+        clock.incrementAndGet();
+        assertThat(billing.isUndecided(null)).isFalse();
     }
 
     @Test
@@ -138,7 +189,7 @@ class ConsumerIsolationTest {
         failSlowly(null);
         for (int i = 0; i < 3; i++) {
             clock.addAndGet(TEN_MINUTES - 1);
-            assertThat(billing.offerCopy(null, "order")).isNull();
+            assertThat(billing.offerCopy(null, "order", false)).isNull();
         }
         assertThat(billing.isDiverted() && billing.isSuspect()).isTrue();
 
@@ -152,7 +203,7 @@ class ConsumerIsolationTest {
     void aNewEventIsAProbeOnlyIfNoCopyHasComeForThirtySeconds() {
         failSlowly(null);
         assertThat(billing.isDirectProbe(null)).isFalse();
-        billing.offerCopy(null, "order");
+        billing.offerCopy(null, "order", false);
         clock.addAndGet(60 * SECOND);
         assertThat(billing.isDirectProbe(null)).isFalse();
         clock.addAndGet(30 * SECOND - 1);
@@ -197,10 +248,10 @@ class ConsumerIsolationTest {
         assertThat(billing.parksEvents("b") || billing.isOpen("b") || billing.isDiverted())
                 .isFalse();
         assertThat(billing.mayProbe("a")).isFalse();
-        assertThat(billing.offerCopy("a", "new")).isEqualTo(OutageBreaker.Answer.NOT_DUE);
+        assertThat(billing.offerCopy("a", "new", false)).isEqualTo(OutageBreaker.Answer.NOT_DUE);
         clock.addAndGet(TEN_MINUTES);
         assertThat(billing.mayProbe("a")).isTrue();
-        assertThat(billing.offerCopy("a", "new")).isEqualTo(OutageBreaker.Answer.PROBE);
+        assertThat(billing.offerCopy("a", "new", false)).isEqualTo(OutageBreaker.Answer.PROBE);
         billing.succeeded("a", MILLI);
         assertThat(billing.parksEvents("a") || billing.isCircuitOpen()).isFalse();
         assertThat(billing.mayProbe("a")).isTrue();

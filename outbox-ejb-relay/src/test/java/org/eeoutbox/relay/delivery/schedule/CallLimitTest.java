@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestCalls;
@@ -56,6 +57,7 @@ class CallLimitTest {
             runs.add(run);
             run.begin(TestCalls.of("1"), terms, now);
             run.slow = true;
+            run.callIsSlow = true;
             run.apart = terms.isSuspect();
             threads.addSlow(1);
             limit.count(run, runs);
@@ -121,6 +123,19 @@ class CallLimitTest {
         assertThat(fill(new Terms("b", true, false, false))).isOne();
         assertThat(hasRoom("billing", new Terms("c", true, false, false))).isFalse();
         assertThat(hasRoom("billing", new Terms("d", false, false, false))).isTrue();
+    }
+
+    @Test
+    void aConsumerThatIsCalledAfterASlowOneIsNotSlowItself() {
+        size = 2;
+        fill(EVENT);
+
+        for (Run run : runs) {
+            Call slow = run.call().orElseThrow();
+            run.begin(new Call("orders", "shipping", "on", slow.event(), slow.outcome(), slow.body()), EVENT, now);
+        }
+
+        assertThat(hasRoom("shipping", EVENT)).isTrue();
     }
 
     @Test

@@ -71,7 +71,7 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
         Duration slowAge = Duration.ZERO;
         if (running != null) {
             slowCall = " Event " + events.knownId(running) + " is "
-                    + (running.occurredAt().isBefore(minuteAgo) ? "over a minute old, and " : "") + "in a slow call."
+                    + (running.occurredAt().isBefore(minuteAgo) ? "over a minute old, and " : "") + "being delivered."
                     + running.failure().map(progress -> " " + progress.error()).orElse("");
             slowAge = running.sequence().isPresent() ? Duration.between(running.occurredAt(), now) : Duration.ZERO;
         }
@@ -111,7 +111,7 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
     }
 
     private static String counts(Map<String, Long> kinds) {
-        return count("Events in slow calls", kinds.get(Failed.RUNNING))
+        return count("Events in slow calls, or next for one", kinds.get(Failed.RUNNING))
                 + count(
                         "Events waiting at their consumer's request or for an unavailable tenant",
                         kinds.get(Failed.RETRY_AFTER))

@@ -117,6 +117,28 @@ class DiversionTest extends SickConsumerCase {
     }
 
     @Test
+    void aSecondHangIsIsolatedLikeTheFirst() {
+        node = nodes.start();
+        SickConsumers.service = (event, metadata) -> answer.acquire();
+        send("payments", MANY);
+        eventually().until(answer::hasQueuedThreads);
+        nodes.advance(Duration.ofMinutes(5));
+        awaitShipped(events(MANY, 2));
+        recover();
+        assertDrained(MANY, 2);
+        answer.drainPermits();
+        SickConsumers.service = (event, metadata) -> answer.acquire();
+        List<String> later = aggregates("b", 5);
+
+        send("payments", later);
+        eventually().until(answer::hasQueuedThreads);
+        nodes.advance(Duration.ofMinutes(5));
+
+        awaitShipped(events(later, 2));
+        assertThat(log("OUTBOX-373")).hasSize(2);
+    }
+
+    @Test
     void aCallThatEndsAfterItsEventWasParkedStillCountsAsPermanentOrAsAWait() {
         node = nodes.start();
         SickConsumers.service = (event, metadata) -> {
