@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.delivery.isolation;
 
+import org.jspecify.annotations.Nullable;
+
 /** What a node remembers of one consumer's recent calls for one tenant. Guarded by its {@link ConsumerIsolation}. */
 final class CallHistory {
 
@@ -16,6 +18,10 @@ final class CallHistory {
     boolean awaitsCopy;
 
     long awaitsCopySince;
+
+    /** When a call first found no room; null if a quick one has succeeded since. */
+    @Nullable
+    Long withoutRoomSince;
 
     // An end is logged only if its beginning was.
     boolean loggedAsDiverted;

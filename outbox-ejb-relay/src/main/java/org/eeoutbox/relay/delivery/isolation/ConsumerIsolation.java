@@ -174,6 +174,14 @@ public final class ConsumerIsolation {
         return history != null && history.breaker.isUndecided(now());
     }
 
+    /** A tenant's call has no room. Returns for how long that has been happening. */
+    synchronized Duration timeWithoutRoom(String tenant) {
+        CallHistory history = touch(tenant);
+        long since = history.withoutRoomSince == null ? now() : history.withoutRoomSince;
+        history.withoutRoomSince = since;
+        return Duration.ofNanos(now() - since);
+    }
+
     synchronized boolean mayProbe(@Nullable String tenant) {
         CallHistory history = find(tenant);
         return history == null || !history.breaker.isOpen() || history.breaker.isProbeDue(now());
@@ -261,6 +269,8 @@ public final class ConsumerIsolation {
             history.diversion.success();
             if (tooSlow) {
                 trouble(tenant, /* retry= */ false, "a call has taken", nanos);
+            } else if (!tolerated) {
+                history.withoutRoomSince = null;
             }
             // Calls that have hung also succeed when their service comes back, but quick ones follow them.
             history.toleratedNanos = tolerated ? Math.max(history.toleratedNanos, 2 * nanos) : 0;

@@ -1,7 +1,5 @@
 package org.eeoutbox.relay.delivery.isolation;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -109,11 +107,10 @@ public final class ConsumerTurn implements CallTerms {
             return Verdict.NotCalled.DEFERRED;
         }
         // In memory it would be in the way of the other tenants' events.
-        Instant now = Instant.now();
         TenantException reason = TenantException.unavailable(
                 "The tenant " + TenantException.quote(tenant) + " gets no further call until slow calls return.",
                 null,
-                Duration.between(route.event().metadata().time().orElse(now), now));
+                isolation.timeWithoutRoom(tenant));
         return new Failure(
                 Kind.TENANT_UNAVAILABLE,
                 consumer.name(),

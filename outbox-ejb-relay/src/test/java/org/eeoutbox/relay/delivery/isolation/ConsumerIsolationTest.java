@@ -216,6 +216,19 @@ class ConsumerIsolationTest {
     }
 
     @Test
+    void aTenantsTimeWithoutRoomGrowsUntilAQuickCallSucceeds() {
+        assertThat(billing.timeWithoutRoom("a")).isZero();
+        clock.addAndGet(40 * SECOND);
+        billing.succeeded("a", 10 * SECOND);
+        assertThat(billing.timeWithoutRoom("a")).hasSeconds(40);
+        assertThat(billing.timeWithoutRoom("b")).isZero();
+
+        billing.succeeded("a", MILLI);
+
+        assertThat(billing.timeWithoutRoom("a")).isZero();
+    }
+
+    @Test
     void namesOfTenantsCannotFillTheMemory() {
         failSlowly("first");
         billing.succeeded("well", MILLI);
