@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -140,14 +141,15 @@ public final class Recipient {
         if (selection.calls().isEmpty()) {
             return Verdict.DONE;
         }
-        Optional<Failure> late = subject == Subject.NEW_COPY && request.isEmpty()
+        Supplier<Optional<Failure>> lateFailure = () -> subject == Subject.NEW_COPY && request.isEmpty()
                 ? lateFailures.take(selection.event())
                 : Optional.empty();
+        Optional<Failure> late = lateFailure.get();
         if (late.isPresent()) {
             return late.get();
         }
         Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
-        Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch) : refusal;
+        Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
         boolean waits = verdict == Verdict.NotCalled.DEFERRED || verdict == Verdict.NotCalled.OUTAGE_SUSPECTED;
         if (waits && judge.isStopping()) {
             return Verdict.ABANDONED;
@@ -168,7 +170,7 @@ public final class Recipient {
     }
 
     /** Returns the first failure, which has not been judged yet. */
-    private Verdict callMethods(List<Call> calls, Route route, ConsumerTurn turn, Watch watch) {
+    private Verdict callMethods(List<Call> calls, Route route, ConsumerTurn turn, Watch watch, Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
         for (Call call : calls) {
             Watch.Admission admission = watch.begin(call, turn);
@@ -189,6 +191,11 @@ public final class Recipient {
                         call, consumer.channel().settings()));
                 turn.called(0, /* ignored= */ false);
             } else {
+                // A call that was left behind may have failed just before this one was admitted.
+                Optional<Failure> late = lateFailure.get();
+                if (late.isPresent()) {
+                    return watch.end() ? late.get() : Verdict.ABANDONED;
+                }
                 thrown = observed(call, route.scope(), turn);
                 if (!end(call, thrown.orElse(null), turn, watch)) {
                     return Verdict.ABANDONED;
