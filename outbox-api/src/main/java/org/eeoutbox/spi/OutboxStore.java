@@ -97,6 +97,24 @@ public interface OutboxStore {
     }
 
     /**
+     * Reads how much the database's clients have written. A relay that makes room for them calls this when it opens the store, and a
+     * few times a second while it drains a backlog, but never during a claim of the same thread.
+     *
+     * @return empty if the database does not tell, which is the default
+     */
+    default Optional<Counters> counters() {
+        return Optional.empty();
+    }
+
+    /**
+     * Running totals, of which only the differences matter.
+     *
+     * @param transactions the writing transactions of all clients of the database server
+     * @param events the events that have been stored in these tables, by any node; it may be too high, but not too low
+     */
+    record Counters(long transactions, long events) {}
+
+    /**
      * The same store for a thread that claims and settles again and again. Between two calls it may keep what is costly
      * to get anew, such as a connection, until {@link #rest}.
      *

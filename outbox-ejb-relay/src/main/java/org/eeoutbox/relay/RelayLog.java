@@ -35,6 +35,18 @@ public enum RelayLog implements LogMessage {
             Level.INFO,
             "An external reader publishes ('outbox.relay=external'); this node stores events and "
                     + "moves them to the history once they are read."),
+    /** The relay makes room for other clients. */
+    BACKLOG_YIELDS(
+            207,
+            Level.INFO,
+            "Other clients commit about %s transactions a second, so the backlog is drained for %s%% of the time"
+                    + " ('outbox.relay.backlog-share'), in addition to as many events as arrive."),
+    /** It was asked to, but cannot. */
+    SHARE_WITHOUT_EFFECT(
+            208,
+            Level.WARNING,
+            "'outbox.relay.backlog-share' has no effect, since %s. To limit the drain of a backlog otherwise, set"
+                    + " 'outbox.channel.<name>.max-rate'."),
     /** Sends fail. */
     SEND_FAILED(210, Level.WARNING, "Channel %s failed to send event %s: %s%s"),
     /** No send succeeds. */

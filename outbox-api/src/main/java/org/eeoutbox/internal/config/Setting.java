@@ -54,6 +54,8 @@ public enum Setting {
     RELAY_WORKERS("outbox.relay.workers", "2", "1", "16"),
     /** Whether the relay yields to business transactions. */
     RELAY_THROTTLE("outbox.relay.throttle", "true"),
+    /** The share of the time for backlogs while other clients write. */
+    RELAY_BACKLOG_SHARE("outbox.relay.backlog-share", "off", "1%", "100%"),
     /** The interval of the relay's timer. */
     RELAY_HEARTBEAT("outbox.relay.heartbeat", "1s", "100ms", "1min"),
     /** How often an idle store is polled. */

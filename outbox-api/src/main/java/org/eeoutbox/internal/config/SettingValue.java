@@ -1,5 +1,7 @@
 package org.eeoutbox.internal.config;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -84,6 +86,31 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      */
     public int number(int fallback) {
         return reader.number(key, fallback, Integer.parseInt(setting.min()), Integer.parseInt(setting.max()));
+    }
+
+    /**
+     * Reads a share that is set, such as {@code 25%}, {@code 25} or {@code 0.25}.
+     *
+     * @return the whole percentage that is nearest to it
+     */
+    public int percent() {
+        BigDecimal min = percent(setting.min());
+        BigDecimal max = percent(setting.max());
+        String rule = "a share from " + setting.min() + " to " + setting.max() + ", such as 25% or 0.25";
+        return reader.read(key, max, rule, text -> ConfigReader.within(percent(text), min, max))
+                .setScale(0, RoundingMode.HALF_UP)
+                .intValue();
+    }
+
+    private static BigDecimal percent(String text) {
+        if (text.endsWith("%")) {
+            return new BigDecimal(text.substring(0, text.length() - 1).strip());
+        }
+        BigDecimal number = new BigDecimal(text);
+        if (number.compareTo(BigDecimal.ONE) == 0) {
+            throw new IllegalArgumentException("1 could mean 1% or 100%.");
+        }
+        return number.compareTo(BigDecimal.ONE) < 0 ? number.scaleByPowerOfTen(2) : number;
     }
 
     /**

@@ -18,6 +18,7 @@ import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.RetrySettings;
+import org.eeoutbox.relay.engine.BacklogShare;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.health.HealthSettings;
 
@@ -31,6 +32,7 @@ import org.eeoutbox.relay.health.HealthSettings;
  * @param source the CloudEvents source of all events; a URI reference, not empty
  * @param health how its health is judged
  * @param throttle whether backlogs yield to the application's transactions
+ * @param backlogShare the percentage of the time for backlogs while other clients write
  * @param names how the log names events
  */
 public record RelaySettings(
@@ -41,6 +43,7 @@ public record RelaySettings(
         String source,
         HealthSettings health,
         boolean throttle,
+        int backlogShare,
         EventNames names) {
 
     static final String SEND_TIMEOUT_KEY = Setting.RELAY_SEND_TIMEOUT.key();
@@ -84,7 +87,8 @@ public record RelaySettings(
                 settings.get(Setting.RELAY_MAX_DELAY).durationFrom(minDelay),
                 workers(settings),
                 RetrySettings.ofApplication(settings),
-                policies(settings, channels, formerNames));
+                policies(settings, channels, formerNames),
+                !settings.get(Setting.RELAY_BATCH_SIZE).isSet());
         SettingValue idlePoll = settings.get(Setting.RELAY_IDLE_POLL);
         return new RelaySettings(
                 relay,
@@ -94,7 +98,12 @@ public record RelaySettings(
                 source(settings),
                 health(settings),
                 settings.get(Setting.RELAY_THROTTLE).flag(),
+                backlogShare(settings.get(Setting.RELAY_BACKLOG_SHARE)),
                 EventNames.read(settings));
+    }
+
+    private static int backlogShare(SettingValue share) {
+        return share.is("off") || share.is("false") ? BacklogShare.ALL : share.percent();
     }
 
     private static HealthSettings health(ConfigReader settings) {

@@ -53,6 +53,14 @@ final class Batch {
     /** When the claim ended, or its {@link Reservations} were last renewed. */
     long reservedAt;
 
+    /** Of the first and the last event that the claim has read. */
+    long firstPosition;
+
+    long lastPosition;
+
+    /** Whether the claim has only one aggregate's events to send. */
+    boolean oneChain;
+
     private final int[] counts = new int[SendState.values().length];
     private final Map<Send, Failed> failures = new LinkedHashMap<>();
 
@@ -88,6 +96,10 @@ final class Batch {
         Map<Chain, Send> tails = new HashMap<>();
         Set<Chain> ended = new HashSet<>();
         readEvents = events.size();
+        if (readEvents > 0) {
+            firstPosition = events.get(0).event().position();
+            lastPosition = events.get(readEvents - 1).event().position();
+        }
         for (Claimed claimed : events) {
             readBytes += claimed.event().message().payloadSize();
             Chain chain = Chain.of(claimed);
@@ -116,6 +128,7 @@ final class Batch {
                 previous.successor = send;
             }
         }
+        oneChain = heads.size() == 1;
         return heads;
     }
 
@@ -301,6 +314,11 @@ final class Batch {
 
     boolean hasAcks() {
         return count(SendState.ACKED) + count(SendState.PUBLISHED) > 0;
+    }
+
+    /** Whether the claim has published all that it read, and has left more. */
+    boolean isFlowing() {
+        return moreRows && readEvents > 0 && count(SendState.PUBLISHED) == readEvents;
     }
 
     boolean hasAbandoned() {

@@ -15,6 +15,7 @@ final class Channel {
     private final Backoff backoff;
     private final Listeners listeners;
     private final AtomicInteger troubles = new AtomicInteger();
+    private final Frontier frontier = new Frontier();
     private final Suspects suspects = new Suspects();
     private final Set<Batch> detached = new CopyOnWriteArraySet<>();
     private final SharedChannel shared;
@@ -76,6 +77,10 @@ final class Channel {
     /** The batches of all workers that have returned their shard with sends in flight. */
     Set<Batch> detached() {
         return detached;
+    }
+
+    Frontier frontier() {
+        return frontier;
     }
 
     Suspects suspects() {

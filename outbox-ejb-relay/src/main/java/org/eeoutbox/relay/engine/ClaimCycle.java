@@ -37,7 +37,7 @@ final class ClaimCycle {
         this.ledger = ledger;
         this.mailbox = mailbox;
         this.sender = new Sender(channel, relay, ledger, mailbox);
-        this.sizer = new ClaimSizer(channel, relay, ledger, sender, backpressure.throttle());
+        this.sizer = new ClaimSizer(channel, relay, ledger, sender, backpressure);
         this.poolExhausted = backpressure.poolExhausted();
     }
 
@@ -69,6 +69,7 @@ final class ClaimCycle {
         } finally {
             sizer.ended(transaction);
         }
+        sizer.committed(transaction);
     }
 
     private @Nullable Shard nextShard(ClaimTransaction transaction) {
@@ -81,6 +82,7 @@ final class ClaimCycle {
         Batch batch = ledger.open(shard);
         if (channel.destination().isPaused()) {
             channel.endTurn();
+            sizer.missed(shard);
             ledger.close(batch);
             return;
         }
@@ -88,7 +90,7 @@ final class ClaimCycle {
         shard.refusals++;
         Set<Chain> busy = ledger.busyChains(shard);
         Limits limits = sizer.limits(shard, transaction);
-        Optional<Claim> claim;
+        Optional<Claim> claim = Optional.empty();
         List<Send> heads = List.of();
         try {
             claim = transaction.claim(batch, busy.isEmpty() ? limits : sizer.pastBusyChains(limits));
@@ -104,6 +106,9 @@ final class ClaimCycle {
             }
         } finally {
             channel.endTurn();
+            if (claim.isEmpty()) {
+                sizer.missed(shard);
+            }
         }
         if (claim.isPresent()) {
             sender.start(batch, heads);

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.List;
 import org.eeoutbox.spi.OutboxStore.Limits;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,12 +20,16 @@ final class ClaimSizer {
     /** More aggregates in flight make larger requests to the broker; other workers and nodes want shards too. */
     private static final int MAX_SHARDS = 4;
 
+    /** A lone shard leaves this fraction of the memory, so that the worker can serve the others if its events are never acked. */
+    private static final int RESERVE = 8;
+
     private final Channel channel;
     private final RelayContext relay;
     private final RelayConfig config;
     private final SendLedger ledger;
     private final Sender sender;
     private final AdaptiveThrottle adaptive;
+    private final BacklogPacer pacer;
 
     /** The most events in memory. A pipelining connector takes a full batch of each shard, for fewer round trips. */
     private final int maxEvents;
@@ -32,13 +37,14 @@ final class ClaimSizer {
     /** The ack count when a transaction ended with sends outstanding and none acked. */
     private long acksWhenStalled = NOT_STALLED;
 
-    ClaimSizer(Channel channel, RelayContext relay, SendLedger ledger, Sender sender, AdaptiveThrottle adaptive) {
+    ClaimSizer(Channel channel, RelayContext relay, SendLedger ledger, Sender sender, Backpressure backpressure) {
         this.channel = channel;
         this.relay = relay;
         this.config = relay.config();
         this.ledger = ledger;
         this.sender = sender;
-        this.adaptive = adaptive;
+        this.adaptive = backpressure.throttle();
+        this.pacer = backpressure.pacer();
         this.maxEvents = config.batchSize() * (channel.destination().pipelines() ? MAX_SHARDS : 1);
     }
 
@@ -50,15 +56,17 @@ final class ClaimSizer {
     boolean mayClaimAlso(ClaimTransaction transaction) {
         return mayClaim()
                 && transaction.batches().size() < MAX_SHARDS
+                && transaction.events() < pacer.maxRows()
                 && transaction.batches().stream().noneMatch(Batch::hasAbandoned)
                 && !isProbing();
     }
 
     /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
     Limits limits(Shard shard, ClaimTransaction transaction) {
-        int adaptiveRows = Math.max(Shard.BURST - shard.streak, adaptive.claimSize(now()));
-        int allowed = Math.min(Math.max(MIN_ROWS, channel.maxRows()), adaptiveRows);
-        int rows = Math.min(Math.min(room(), config.batchSize()), allowed);
+        int pacedRows = Math.max(MIN_ROWS, pacer.maxRows() - transaction.events());
+        int throttledRows = Math.max(Shard.BURST - shard.streak, Math.min(adaptive.claimSize(now()), pacedRows));
+        int allowed = Math.min(Math.max(MIN_ROWS, channel.maxRows()), throttledRows);
+        int rows = Math.min(Math.min(room(), fullClaim(shard, transaction)), allowed);
         long bytes = config.batchBytes() - ledger.bytes();
         if (isProbing()) {
             return new Limits(Math.min(rows, PROBE_ROWS), bytes, config.maxHold());
@@ -67,6 +75,18 @@ final class ClaimSizer {
                 MAX_SHARDS - transaction.batches().size(), 1 + channel.queue().ready());
         int share = Math.max(MIN_ROWS, room() / shards);
         return new Limits(Math.min(rows, share), Math.max(1, bytes / shards), config.maxHold());
+    }
+
+    /** The batch size; but less for a shard that is ahead of the others, and more for the only one with work. */
+    private int fullClaim(Shard shard, ClaimTransaction transaction) {
+        if (channel.frontier().isAhead(shard.id, config.batchSize(), now())) {
+            return Math.min(config.batchSize(), Math.max(MIN_ROWS, config.batchSize() / 2));
+        }
+        boolean lone = config.loneShardGrows()
+                && shard.flowing
+                && transaction.batches().isEmpty()
+                && channel.queue().ready() == 0;
+        return lone ? Math.max(config.batchSize(), room() - maxEvents / RESERVE) : config.batchSize();
     }
 
     /** Rows of busy chains must not hide the rest, so more are read than sent. */
@@ -84,8 +104,50 @@ final class ClaimSizer {
         }
     }
 
-    /** Sends without an ack may mean an outage, unless the destination knows that they are still running. */
+    /** The shard could not be claimed. */
+    void missed(Shard shard) {
+        shard.flowing = false;
+        channel.frontier().remove(shard.id);
+        pacer.setDraining(shard.id, false);
+    }
+
+    /** Charges a transaction to the pacer, which may read from the store. */
+    void committed(ClaimTransaction transaction) {
+        List<Batch> batches = transaction.batches();
+        if (batches.isEmpty()) {
+            return;
+        }
+        List<Shard> backlogs = batches.stream()
+                .filter(ClaimSizer::drains)
+                .map(batch -> batch.shard)
+                .toList();
+        int sent = batches.stream()
+                .mapToInt(batch -> batch.count(SendState.PUBLISHED) + batch.count(SendState.SENT))
+                .sum();
+        pacer.observe(relay.store());
+        long next = pacer.charge(sent, !backlogs.isEmpty(), batches.get(0).openedAt);
+        for (Shard shard : backlogs) {
+            shard.throttledUntil = next - shard.throttledUntil > 0 ? next : shard.throttledUntil;
+        }
+    }
+
+    private static boolean drains(Batch batch) {
+        return batch.shard.throttled && batch.hasAcks();
+    }
+
+    /** Call it after a commit or a rollback. */
     void ended(ClaimTransaction transaction) {
+        for (Batch batch : transaction.batches()) {
+            Shard shard = batch.shard;
+            shard.flowing = batch.isFlowing();
+            if (shard.flowing) {
+                channel.frontier().advance(shard.id, batch.firstPosition, batch.lastPosition, batch.sendable(), now());
+            } else {
+                channel.frontier().remove(shard.id);
+            }
+            pacer.setDraining(shard.id, drains(batch));
+        }
+        // Sends without an ack may mean an outage, unless the destination knows that they are still running.
         if (transaction.isBusy() && !channel.destination().tracksSends()) {
             acksWhenStalled = transaction.batches().stream().anyMatch(Batch::hasAcks) ? NOT_STALLED : sender.acks();
         }

@@ -62,6 +62,11 @@ final class ClaimTransaction implements AutoCloseable {
         return batches;
     }
 
+    /** The events that its claims have to send. */
+    int events() {
+        return batches.stream().mapToInt(Batch::sendable).sum();
+    }
+
     boolean hasSettled() {
         return settledAhead || !settledRows.isEmpty();
     }

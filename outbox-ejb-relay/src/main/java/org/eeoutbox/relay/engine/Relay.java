@@ -204,6 +204,7 @@ public final class Relay {
 
     private void open() {
         store.open(channels());
+        runtime.backpressure().pacer().open(store);
         open = true;
     }
 

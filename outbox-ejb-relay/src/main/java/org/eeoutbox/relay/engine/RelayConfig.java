@@ -19,6 +19,7 @@ import org.eeoutbox.OutboxMessage;
  * @param workers how many threads serve each channel
  * @param retry how often and when an event is tried again that fails through its own fault
  * @param policies of channels that are not served by {@link Policy#DEFAULT}
+ * @param loneShardGrows whether the only shard with work may exceed the batch size, within its worker's memory
  */
 public record RelayConfig(
         int batchSize,
@@ -29,7 +30,22 @@ public record RelayConfig(
         Duration maxDelay,
         int workers,
         Retry retry,
-        Map<String, Policy> policies) {
+        Map<String, Policy> policies,
+        boolean loneShardGrows) {
+
+    /** With a batch size that bounds every claim. */
+    public RelayConfig(
+            int batchSize,
+            long batchBytes,
+            Duration maxHold,
+            Duration sendTimeout,
+            Duration minDelay,
+            Duration maxDelay,
+            int workers,
+            Retry retry,
+            Map<String, Policy> policies) {
+        this(batchSize, batchBytes, maxHold, sendTimeout, minDelay, maxDelay, workers, retry, policies, false);
+    }
 
     /**
      * Copies the map.

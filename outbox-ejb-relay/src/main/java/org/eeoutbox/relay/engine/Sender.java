@@ -28,6 +28,9 @@ final class Sender {
     /** One aggregate's pipeline may take this fraction of the batch's bytes, in case it is never acked. */
     private static final int PIPELINE_SHARE = 8;
 
+    /** The same for an aggregate that has its claim to itself, and whose last claim was acked. */
+    private static final int LONE_PIPELINE_SHARE = 2;
+
     private static final Set<Trouble> NOT_THE_EVENTS = Set.of(Trouble.CHANNEL, Trouble.DESTINATION);
 
     private record KeptEvent(Claimed event, Destinations.Kept why) {}
@@ -138,11 +141,13 @@ final class Sender {
 
     private void sendAll(Batch batch, List<Send> heads) {
         List<Send> sends = new ArrayList<>(batch.sendable());
+        boolean lone = relay.config().loneShardGrows() && batch.oneChain && batch.shard.flowing;
+        long maxBytes = relay.config().batchBytes() / (lone ? LONE_PIPELINE_SHARE : PIPELINE_SHARE);
         for (Send head : heads) {
             if (head.claimed.isReplay()) {
                 send(head);
             } else {
-                Pipeline.unroll(head, relay.config().batchBytes() / PIPELINE_SHARE, sends);
+                Pipeline.unroll(head, maxBytes, sends);
             }
         }
         long now = clock.getAsLong();

@@ -39,10 +39,13 @@ final class Shard {
     /** The events sent since a claim last emptied the shard, up to {@link #BURST}; for its worker. */
     int streak;
 
-    /** Whether the adaptive throttle delays the next claim, and until when; for its worker. */
+    /** Whether it has a backlog, and until when the throttles delay its next claim; for its worker. */
     boolean throttled;
 
     long throttledUntil;
+
+    /** Whether its last claim published all its events, and left more; for its worker. */
+    boolean flowing;
 
     Shard(ShardId id) {
         this.id = id;

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogText;
@@ -22,6 +23,7 @@ import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
+import org.eeoutbox.relay.engine.BacklogShare;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
@@ -139,7 +141,20 @@ final class Publishing {
                 defaultStore(store, brokers),
                 listed -> listedStore(listed, brokers),
                 listed -> delivery.ifPresent(engine -> engine.forget(listed)),
-                settings.throttle());
+                settings.throttle(),
+                backlogShare());
+    }
+
+    private BacklogShare backlogShare() {
+        BacklogShare share = new BacklogShare(settings.backlogShare());
+        if (share.isOn() && !settings.throttle()) {
+            RelayLog.SHARE_WITHOUT_EFFECT.log("'" + Setting.RELAY_THROTTLE.key() + "' is off");
+            return new BacklogShare(BacklogShare.ALL);
+        }
+        if (share.isOn()) {
+            delivery.ifPresent(engine -> engine.observe(call -> failure -> share.countOwnCommit()));
+        }
+        return share;
     }
 
     private Endpoints defaultStore(OutboxStore store, Destinations brokers) {

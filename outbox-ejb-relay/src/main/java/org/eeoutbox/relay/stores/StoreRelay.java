@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
+import org.eeoutbox.relay.engine.BacklogPacer;
 import org.eeoutbox.relay.engine.Backpressure;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.PoolProbe;
@@ -89,7 +90,7 @@ public final class StoreRelay {
                 shared.random(),
                 shared.classifier(),
                 listeners,
-                new Backpressure(throttle, pool::isExhausted)));
+                new Backpressure(throttle, new BacklogPacer(parts.share(), clock), pool::isExhausted)));
     }
 
     /** The default store's relay, which keeps its workers' threads. The executor reads its backlog, so that no poll is delayed. */
@@ -135,6 +136,7 @@ public final class StoreRelay {
     }
 
     void committed(CapturedEvents captured) {
+        parts.share().countOwnCommit();
         if (parts.throttles()) {
             captured.commitTime().ifPresent(time -> throttle.committed(time.toNanos(), captured.count()));
         }

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.relay.engine.BacklogShare;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.RelayRuntime;
 
@@ -15,6 +16,7 @@ import org.eeoutbox.relay.engine.RelayRuntime;
  * @param listed connects a listed store
  * @param forget releases that, once the store's relay has stopped
  * @param throttles whether backlogs yield to the application's transactions
+ * @param share how they yield to the database's other clients
  */
 public record StoreRelays(
         Set<String> channels,
@@ -23,4 +25,5 @@ public record StoreRelays(
         StoreRelay.Endpoints first,
         Function<Store, StoreRelay.Endpoints> listed,
         Consumer<Store> forget,
-        boolean throttles) {}
+        boolean throttles,
+        BacklogShare share) {}

@@ -33,13 +33,15 @@ class RelaySettingsTest {
                                 Duration.ofSeconds(5),
                                 2,
                                 new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5)),
-                                Map.of()),
+                                Map.of(),
+                                true),
                         Duration.ofSeconds(1),
                         Optional.empty(),
                         Duration.ofSeconds(10),
                         "/outbox",
                         new HealthSettings(Duration.ofMinutes(10), Duration.ofSeconds(5), true),
                         true,
+                        100,
                         EventNames.DEFAULT));
     }
 
@@ -55,6 +57,7 @@ class RelaySettingsTest {
                                 "outbox.relay.retry.max-delay", "PT9S",
                                 "outbox.relay.workers", "3",
                                 "outbox.relay.throttle", "off",
+                                "outbox.relay.backlog-share", "25%",
                                 "outbox.relay.heartbeat", "PT4S",
                                 "outbox.relay.idle-poll", "45s",
                                 "outbox.relay.stop-grace", "PT0S",
@@ -90,7 +93,35 @@ class RelaySettingsTest {
                         "https://shop.example/orders",
                         new HealthSettings(Duration.ofHours(1), Duration.ZERO, true),
                         false,
+                        25,
                         new EventNames(true)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "25%, 25",
+        "25 %, 25",
+        "25, 25",
+        "0.25, 25",
+        ".5, 50",
+        "12.5%, 13",
+        "1%, 1",
+        "100%, 100",
+        "OFF, 100",
+        "false, 100"
+    })
+    void readsTheBacklogsShare(String text, int percent) {
+        assertThat(RelaySettings.read(Configured.with("outbox.relay.backlog-share", text), CHANNELS, DELIVERY)
+                        .backlogShare())
+                .isEqualTo(percent);
+    }
+
+    @Test
+    void aBatchSizeThatIsSetAlsoBoundsALoneShard() {
+        assertThat(RelaySettings.read(Configured.with("outbox.relay.batch-size", "1000"), CHANNELS, DELIVERY)
+                        .relay()
+                        .loneShardGrows())
+                .isFalse();
     }
 
     @Test
@@ -117,6 +148,11 @@ class RelaySettingsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "outbox.relay.backlog-share, 0%, from 1% to 100%",
+        "outbox.relay.backlog-share, 101, from 1% to 100%",
+        "outbox.relay.backlog-share, 1, from 1% to 100%",
+        "outbox.relay.backlog-share, 0.5%, from 1% to 100%",
+        "outbox.relay.backlog-share, half, from 1% to 100%",
         "outbox.relay.batch-size, 0, from 1 to 10000",
         "outbox.relay.batch-size, many, from 1 to 10000",
         "outbox.relay.batch-bytes, -1, from 1 to",

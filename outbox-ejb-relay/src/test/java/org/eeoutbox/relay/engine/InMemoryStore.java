@@ -135,6 +135,14 @@ final class InMemoryStore implements OutboxStore, Backlog {
         return rows.computeIfAbsent(shard, ignored -> new TreeMap<>());
     }
 
+    /** The writing transactions of all clients. */
+    volatile LongSupplier transactions = () -> 0;
+
+    @Override
+    public synchronized Optional<Counters> counters() {
+        return Optional.of(new Counters(transactions.getAsLong(), position));
+    }
+
     /** How many events are still to be published. */
     synchronized int size() {
         return waiting.size() + rows.values().stream().mapToInt(Map::size).sum();

@@ -32,7 +32,7 @@ class RelayBackpressureTest extends RelayFixture {
                     () -> 0.5,
                     (event, cause) -> Trouble.UNKNOWN,
                     List.of(events),
-                    new Backpressure(throttle, () -> poolChecks.incrementAndGet() > 0 && poolExhausted)));
+                    new Backpressure(throttle, now::get, () -> poolChecks.incrementAndGet() > 0 && poolExhausted)));
 
     @AfterEach
     void stop() {

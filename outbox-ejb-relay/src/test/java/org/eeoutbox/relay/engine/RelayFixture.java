@@ -76,7 +76,9 @@ abstract class RelayFixture {
                         RelayFixture::classify,
                         listeners,
                         new Backpressure(
-                                new AdaptiveThrottle(() -> System.nanoTime() + ahead.get()), () -> poolExhausted)));
+                                new AdaptiveThrottle(() -> System.nanoTime() + ahead.get()),
+                                () -> System.nanoTime() + ahead.get(),
+                                () -> poolExhausted)));
         relays.add(relay);
         return relay;
     }

@@ -228,7 +228,8 @@ abstract class StoresFixture {
                         first.endpoints(List.of()),
                         store -> ((Tables) store).endpoints(List.of(events)),
                         forgotten::add,
-                        true)),
+                        true,
+                        new BacklogShare(BacklogShare.ALL))),
                 Housekeeping::run);
     }
 

@@ -11,6 +11,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Counters;
 import org.eeoutbox.spi.ShardId;
 
 /** Polls, locks and reads shards. Databases override what they can do better. Thread-safe. */
@@ -119,6 +120,11 @@ public class ClaimReader {
                 "SELECT s.blocked, " + hasDue() + ACTIVE_SHARD + " FOR UPDATE SKIP LOCKED",
                 shard.channel(),
                 shard.shard());
+    }
+
+    /** Empty if the database does not count its clients' transactions for everyone to read. */
+    public Optional<Counters> counters(Sql sql) throws SQLException {
+        return Optional.empty();
     }
 
     /** Reads waiting events that are due. The byte limit does not apply to the first one. */

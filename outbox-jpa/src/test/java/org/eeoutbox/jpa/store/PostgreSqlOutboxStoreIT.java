@@ -95,6 +95,28 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
                 .hasMessageContaining("outbox.relay.datasource");
     }
 
+    @Test
+    void theRelaysRoleSeesOtherClientsCommitsAndTheirEvents() {
+        OutboxStore store = new JdbcOutboxStore(ofRelay(), schema(), 8, true);
+        String draw = names().in("SELECT nextval('outbox_position'), pg_current_xact_id()");
+        texts(draw);
+        OutboxStore.Counters before = store.counters().orElseThrow();
+
+        for (int i = 0; i < 30; i++) {
+            texts(draw);
+        }
+
+        OutboxStore.Counters after = store.counters().orElseThrow();
+        assertThat(after.events() - before.events()).isEqualTo(30);
+        assertThat(after.transactions() - before.transactions()).isBetween(30L, 59L);
+    }
+
+    @Test
+    void aRoleThatCannotReadTheSequenceGetsNoCountersAndNoError() {
+        assertThat(new JdbcOutboxStore(postgres.as("outbox_eraser"), schema(), 8, true).counters())
+                .isEmpty();
+    }
+
     /** A dump that was restored says the same of its age. */
     @Test
     void aCopyOfTheOutboxIsAnotherOne() throws SQLException {

@@ -170,7 +170,8 @@ public final class Recipient {
     }
 
     /** Returns the first failure, which has not been judged yet. */
-    private Verdict callMethods(List<Call> calls, Route route, ConsumerTurn turn, Watch watch, Supplier<Optional<Failure>> lateFailure) {
+    private Verdict callMethods(
+            List<Call> calls, Route route, ConsumerTurn turn, Watch watch, Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
         for (Call call : calls) {
             Watch.Admission admission = watch.begin(call, turn);

@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Counters;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
@@ -165,6 +166,16 @@ final class PostgreSqlClaimReader extends ClaimReader {
             withLargeRows.remove(shard);
         }
         return found;
+    }
+
+    /** Every writing transaction of the server takes an id. Unlike pg_stat_activity, that needs no privilege. */
+    @Override
+    public Optional<Counters> counters(Sql sql) throws SQLException {
+        return sql.first(
+                row -> new Counters(row.getLong(1), row.getLong(2)),
+                "SELECT CAST(CAST(pg_snapshot_xmax(pg_current_snapshot()) AS text) AS bigint),"
+                        + " pg_sequence_last_value(CAST('outbox_position' AS regclass))"
+                        + " WHERE has_sequence_privilege('outbox_position', 'USAGE, SELECT')");
     }
 
     @Override

@@ -268,6 +268,13 @@ public final class JdbcOutboxStore implements OutboxStore {
                 sql -> new LateSettlement(sql, schema.dialect(), shard).reserve(running, policy));
     }
 
+    /** Uses the thread's connection, since a worker that waited for a second one could exhaust a small pool. */
+    @Override
+    public Optional<Counters> counters() {
+        return transaction(
+                "read the database's counters", sql -> claims.reader().counters(sql));
+    }
+
     private <T> T transaction(String what, Sql.Work<T> work) {
         RelayTransaction transaction = begin(what, SqlRunner.IDLE_TIMEOUT);
         T result = transaction.change(what, work);

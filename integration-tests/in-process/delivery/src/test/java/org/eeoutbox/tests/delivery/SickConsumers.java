@@ -38,7 +38,7 @@ public final class SickConsumers {
     static final AtomicInteger RUNNING = new AtomicInteger();
 
     private static final List<String> LOG = new CopyOnWriteArrayList<>();
-    private static final Logger LOGGER = Logger.getLogger("org.eeoutbox.consumer");
+    private static final Logger LOGGER = Logger.getLogger("org.eeoutbox");
     private static final Handler HANDLER = new Handler() {
         @Override
         public void publish(LogRecord line) {
