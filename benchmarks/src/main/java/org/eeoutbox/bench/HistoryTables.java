@@ -74,8 +74,11 @@ final class HistoryTables implements AutoCloseable {
     }
 
     AggregateKey anyAggregate() {
-        long number = random.nextInt(history / EVENTS_PER_AGGREGATE);
-        return new AggregateKey("orders", "order", Long.toString(number * MULTIPLIER % (1L << 32)));
+        return new AggregateKey("orders", "order", aggregateId(random.nextInt(history / EVENTS_PER_AGGREGATE)));
+    }
+
+    private static String aggregateId(int number) {
+        return Long.toString(number * MULTIPLIER % (1L << 32));
     }
 
     void dropIndexes() throws SQLException {
@@ -203,13 +206,13 @@ final class HistoryTables implements AutoCloseable {
         return String.format(
                 Locale.ROOT,
                 """
-                SELECT 'orders', i %% %1$d %% %2$d, i + 1,
+                SELECT 'orders', %2$s, i + 1,
                   CAST(lpad(to_hex(%3$d + i), 12, '0') || '70008000000000000000' AS uuid), 'order',
                   i %% %1$d * %4$d %% 4294967296, 'order.placed', 1, i / %1$d + 1, 'application/json',
                   decode(repeat('x', %5$d), 'escape'), to_timestamp((%3$d + i) / CAST(1000 AS float8)) AS at
                 FROM generate_series(%6$d, %7$d) i""",
                 aggregates,
-                Drain.SHARDS,
+                new BacklogShards(HistoryTables::aggregateId, aggregates).postgreSql("i"),
                 start.toEpochMilli(),
                 MULTIPLIER,
                 bytes,

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.eeoutbox.bench.BacklogShards;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
@@ -22,14 +23,14 @@ final class Backlog implements AutoCloseable {
     private static final String INSERT = """
             INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,
                 sequence, content_type, occurred_at, payload)
-            SELECT ?, i % aggregates % ?, gen_random_uuid(), 'order', 'order-' || i % aggregates, 'order.changed', 1,
+            SELECT ?, @shard, gen_random_uuid(), 'order', 'order-' || i % aggregates, 'order.changed', 1,
                 i / aggregates + 1, 'application/json', now(),
                 convert_to('{"order":' || i % aggregates || ',"customer":"' || md5(i::text)
                     || '","currency":"EUR","lines":[' || lines || ']}', 'UTF8')
             FROM (SELECT ? AS aggregates, string_agg('{"sku":"' || md5(n::text) || '","name":"Espresso cup ' || n
                     || '","quantity":' || n || ',"price":12.95}', ',') AS lines FROM generate_series(1, 10) n) common,
                 generate_series(?, ?) i
-            """;
+            """.replace("@shard", new BacklogShards("order-", AGGREGATES).postgreSql("i"));
 
     private final JdbcConnectionPool pool;
     private final Schema schema;
@@ -66,10 +67,9 @@ final class Backlog implements AutoCloseable {
         try (Connection connection = connect();
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             insert.setString(1, CHANNEL);
-            insert.setInt(2, SHARDS);
-            insert.setInt(3, AGGREGATES);
-            insert.setInt(4, appended);
-            insert.setInt(5, appended + events - 1);
+            insert.setInt(2, AGGREGATES);
+            insert.setInt(3, appended);
+            insert.setInt(4, appended + events - 1);
             appended += insert.executeUpdate();
         }
     }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** How fast a backlog leaves: one contender after the other in every round, each time in another order. */
 final class Drain {
@@ -20,6 +21,7 @@ final class Drain {
     private final Map<Contender, Topic> contenders;
     private final long broker;
     private final Failures failures;
+    private final boolean countsDeferredWork;
 
     /**
      * Measures later.
@@ -27,9 +29,19 @@ final class Drain {
      * @param broker the process of the broker
      */
     Drain(Map<Contender, Topic> contenders, long broker, Failures failures) {
+        this(contenders, broker, failures, true);
+    }
+
+    private Drain(Map<Contender, Topic> contenders, long broker, Failures failures, boolean countsDeferredWork) {
         this.contenders = contenders;
         this.broker = broker;
         this.failures = failures;
+        this.countsDeferredWork = countsDeferredWork;
+    }
+
+    /** Measures the relays alone. Only fair among contenders that defer the same work. */
+    Drain withoutDeferredWork() {
+        return new Drain(contenders, broker, failures, false);
     }
 
     /** Adds a figure per contender and round. */
@@ -68,14 +80,10 @@ final class Drain {
     private void drain(Table table, Contender contender, Work work) throws SQLException {
         Topic topic = contenders.get(contender);
         contender.lay(work);
-        try (Contender.DeferredWork deferred = contender.deferredWork()) {
+        try (Contender.DeferredWork deferred = countsDeferredWork ? contender.deferredWork() : () -> {}) {
             topic.begin();
-            Processors processors = new Processors(contender.pids(), broker);
             contender.go();
-            double rate = rate(topic, work, deferred);
-            table.add(contender.name(), RATE, rate);
-            // While its connections are open: what one has used is lost for a moment when it ends.
-            processors.report(table, contender.name(), work.events());
+            double rate = time(table, contender, work, deferred);
             int late = topic.outOfOrder(work.events(), PATIENCE);
             table.add(contender.name(), "out of order", late);
             if (late > 0 && contender.mustKeepOrder()) {
@@ -89,19 +97,33 @@ final class Drain {
         }
     }
 
-    /** The clock runs from the first record until the last has arrived and the deferred work is done. */
-    private static double rate(Topic topic, Work work, Contender.DeferredWork deferred) {
+    /**
+     * Adds the rate and the CPU times of one interval: from the first record until the last has arrived and the deferred work is
+     * done. What comes before it counts for neither, such as the start of Debezium's engine and its search for its place in the WAL.
+     */
+    private double time(Table table, Contender contender, Work work, Contender.DeferredWork deferred) {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
             deferred.run();
             return true;
         });
-        double seconds = work.events() / topic.recordsPerSecond(work.events(), PATIENCE, new Thread(task)::start);
+        AtomicReference<Start> start = new AtomicReference<>();
+        double perSecond = contenders.get(contender).recordsPerSecond(work.events(), PATIENCE, arrived -> {
+            start.set(new Start(new Processors(contender.pids(), broker), arrived));
+            new Thread(task).start();
+        });
         long drained = System.nanoTime();
         try {
             task.get();
         } catch (ExecutionException | InterruptedException e) {
             throw new IllegalStateException("The deferred work did not finish.", e);
         }
-        return work.events() / (seconds + (System.nanoTime() - drained) / 1e9);
+        double rate = work.events() / (work.events() / perSecond + (System.nanoTime() - drained) / 1e9);
+        table.add(contender.name(), RATE, rate);
+        // While its connections are open: what one has used is lost for a moment when it ends.
+        start.get().processors().report(table, contender.name(), work.events() - start.get().arrived());
+        return rate;
     }
+
+    /** The CPU times and the number of records when the clock started. */
+    private record Start(Processors processors, long arrived) {}
 }

@@ -14,15 +14,16 @@ final class Interference {
     static final String SPEED = "transactions/s, ratio to none";
     static final String P99 = "slowest 1 %, ratio to none";
 
-    private static final Duration TIME = Duration.ofSeconds(2);
-    private static final Duration WARM_UP = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Map<Contender, Topic> contenders;
+    private final Duration time;
     private final Failures failures;
 
-    Interference(Map<Contender, Topic> contenders, Failures failures) {
+    /** The application runs for {@code time} without a drain, and at most as long during one. */
+    Interference(Map<Contender, Topic> contenders, Duration time, Failures failures) {
         this.contenders = contenders;
+        this.time = time;
         this.failures = failures;
     }
 
@@ -31,7 +32,7 @@ final class Interference {
         Map<Contender, Business> applications = new LinkedHashMap<>();
         for (Contender contender : contenders.keySet()) {
             Business business = new Business(contender.database().source());
-            business.run(WARM_UP);
+            business.run(time.dividedBy(4));
             applications.put(contender, business);
         }
         List<Contender> order = new ArrayList<>(applications.keySet());
@@ -47,12 +48,12 @@ final class Interference {
         Work share = contender.share(work);
         Topic topic = contenders.get(contender);
         contender.lay(share);
-        Business.Pace alone = business.run(TIME);
+        Business.Pace alone = business.run(time);
         topic.begin();
         contender.go();
         try {
             topic.recordsPerSecond(1, PATIENCE);
-            DrainWindow window = new DrainWindow(topic::arrived, share.events(), TIME, System::nanoTime);
+            DrainWindow window = new DrainWindow(topic::arrived, share.events(), time, System::nanoTime);
             Business.Pace beside = business.runDuring(window::awaitEnd);
             table.add(contender.name(), Drain.RATE, window.perSecond());
             table.add(contender.name(), SPEED, beside.perSecond() / alone.perSecond());

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
 
@@ -57,6 +58,16 @@ final class Lab implements AutoCloseable {
             "mp.messaging.outgoing.outbox.max-inflight-messages",
             "10000");
 
+    private static final Map<String, String> POSTGRES = Map.ofEntries(
+            // What would hit one contender and not the next: checkpoints come when they are asked for.
+            Map.entry("checkpoint_timeout", "1h"),
+            Map.entry("max_wal_size", "16GB"),
+            Map.entry("min_wal_size", "2GB"), // Segments are recycled, as on a server that has run for a while.
+            Map.entry("shared_buffers", "1GB"),
+            Map.entry("wal_level", "logical"),
+            Map.entry("shared_preload_libraries", "pg_stat_statements"));
+
+    private final Map<String, String> postgresSettings = new TreeMap<>(POSTGRES);
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<Contender, Topic> contenders = new LinkedHashMap<>();
     private final Site site;
@@ -75,9 +86,10 @@ final class Lab implements AutoCloseable {
      */
     record Site(Path directory, Path war, Path adapter, Path peers, List<String> jvm) {}
 
-    private Lab(Site site, Collection<String> names) {
+    private Lab(Site site, Collection<String> names, Map<String, String> settings) {
         this.site = site;
         this.names = names;
+        postgresSettings.putAll(settings);
         postgres = postgres("postgres");
         broker = opened(KafkaBroker.builder()
                 .fast()
@@ -86,26 +98,22 @@ final class Lab implements AutoCloseable {
     }
 
     private Postgres postgres(String directory) {
-        return opened(Postgres.builder()
-                .dataDirectory(site.directory().resolve(directory))
-                // What would hit one contender and not the next: checkpoints come when they are asked for.
-                .config("checkpoint_timeout", "1h")
-                .config("max_wal_size", "16GB")
-                .config("min_wal_size", "2GB") // Segments are recycled, as on a server that has run for a while.
-                .config("shared_buffers", "1GB")
-                .config("wal_level", "logical")
-                .config("shared_preload_libraries", "pg_stat_statements")
-                .start());
+        var builder = Postgres.builder().dataDirectory(site.directory().resolve(directory));
+        postgresSettings.forEach(builder::config);
+        return opened(builder.start());
     }
 
     /** Starts everything; returns when it can be measured. Those that do not start are {@link #missing}. */
     static Lab open(Site site, Collection<String> names, Failures failures) throws InterruptedException {
-        Lab lab = new Lab(site, names);
+        return open(site, names, Map.of(), failures);
+    }
+
+    /** The same, with other settings of PostgreSQL. */
+    static Lab open(Site site, Collection<String> names, Map<String, String> settings, Failures failures)
+            throws InterruptedException {
+        Lab lab = new Lab(site, names, settings);
         for (String name : names) {
-            failures.alone(name, () -> {
-                Contender contender = lab.opened(lab.start(name));
-                lab.contenders.put(contender, lab.opened(new Topic(lab.broker, contender.topic())));
-            });
+            failures.alone(name, () -> lab.add(lab.start(name)));
         }
         for (Contender contender : List.copyOf(lab.contenders.keySet())) {
             if (!failures.alone(contender.name(), contender::awaitReady)) {
@@ -114,6 +122,11 @@ final class Lab implements AutoCloseable {
             }
         }
         return lab;
+    }
+
+    /** Lets a contender take part, with a topic of its own, and closes it in the end. */
+    void add(Contender contender) {
+        contenders.put(opened(contender), opened(topic(contender)));
     }
 
     private Contender start(String name) throws SQLException {
@@ -142,7 +155,9 @@ final class Lab implements AutoCloseable {
                 "PostgreSQL",
                 database.text("SELECT current_setting('server_version') || ', fsync ' || current_setting('fsync')"
                         + " || ', synchronous_commit ' || current_setting('synchronous_commit')"
-                        + " || ', shared_buffers ' || current_setting('shared_buffers')"));
+                        + " || ', shared_buffers ' || current_setting('shared_buffers')"
+                        + " || ', max_wal_size ' || current_setting('max_wal_size')"
+                        + " || ', autovacuum ' || current_setting('autovacuum')"));
         report.setting("Kafka", kafkaVersion() + ", a JVM of its own, " + Topic.PARTITIONS + " partitions");
         contenders.keySet().forEach(contender -> report.setting("`" + contender.name() + "`", contender.settings()));
         missing().forEach(name -> report.setting("`" + name + "`", "missing: it was not built, or did not start"));

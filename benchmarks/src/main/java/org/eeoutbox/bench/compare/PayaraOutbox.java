@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.eeoutbox.bench.BacklogShards;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
@@ -31,7 +32,6 @@ final class PayaraOutbox implements Writing {
     private static final Duration SAYING = Duration.ofSeconds(30);
     private static final long LOOK_NANOS = 50_000_000;
     private static final Pattern DEPLOYED = Pattern.compile("successfully deployed in ([\\d,]+) milliseconds");
-    private static final int SHARDS = 8;
     private static final int SMALLRYE_EVENTS_PER_AGGREGATE = 2_000;
     private static final int CONNECTIONS = 32;
 
@@ -186,9 +186,8 @@ final class PayaraOutbox implements Writing {
     /** Each aggregate's sequence continues after {@code lastSequence}; {@code payload} is like {@link Work#payload}. */
     static String insert(Work work, String channel, int lastSequence, String payload) {
         return "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                + " sequence, content_type, payload, occurred_at) SELECT '" + channel + "', i % " + work.aggregates()
-                + " % "
-                + SHARDS + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
+                + " sequence, content_type, payload, occurred_at) SELECT '" + channel + "', "
+                + new BacklogShards("order-", work.aggregates()).postgreSql("i") + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
                 + ", 'order.placed', 1, i / " + work.aggregates() + " + " + (lastSequence + 1)
                 + ", 'application/json', convert_to("
                 + payload + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";

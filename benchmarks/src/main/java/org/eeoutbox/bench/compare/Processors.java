@@ -46,8 +46,8 @@ final class Processors {
                 "database",
                 used(process -> isPostgres(process)
                         || process.parent().filter(Processors::isPostgres).isPresent()));
-        used.put("relay", used(process -> relays.contains(process.pid())));
-        used.put("broker", used(process -> process.pid() == broker));
+        used.put("relay", used(relays));
+        used.put("broker", used(Set.of(broker)));
         return used;
     }
 
@@ -57,6 +57,13 @@ final class Processors {
 
     private static Duration used(Predicate<ProcessHandle> which) {
         return ProcessHandle.allProcesses().filter(which).map(Processors::used).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static Duration used(Set<Long> pids) {
+        return pids.stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .map(Processors::used)
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     private static Duration used(ProcessHandle process) {
@@ -85,7 +92,7 @@ final class Processors {
     }
 
     /** What was used since, for each of so many events. */
-    void report(Table table, String row, int events) {
+    void report(Table table, String row, long events) {
         used().forEach((program, now) -> table.add(
                 row,
                 String.format(COLUMN, program),

@@ -231,7 +231,7 @@ final class Run {
         }
         report.headline("interference_speed", table.median(IN_SERVER, Interference.SPEED));
         report.headline("interference_p99", table.median(IN_SERVER, Interference.P99));
-        new Interference(lab.contenders(), failures)
+        new Interference(lab.contenders(), Duration.ofSeconds(2), failures)
                 .measure(table, new Work(EXTERNAL_LOAD_BACKLOG, AGGREGATES), plan.rounds());
     }
 

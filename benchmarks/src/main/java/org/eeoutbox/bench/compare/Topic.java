@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -68,11 +69,11 @@ final class Topic implements AutoCloseable {
      * @throws IllegalStateException if nothing new comes for so long
      */
     double recordsPerSecond(int records, Duration patience) {
-        return recordsPerSecond(records, patience, () -> {});
+        return recordsPerSecond(records, patience, arrived -> {});
     }
 
-    /** The same, and runs something short when the clock starts. */
-    double recordsPerSecond(int records, Duration patience, Runnable atStart) {
+    /** The same, and runs something short when the clock starts, with the number of records that came before. */
+    double recordsPerSecond(int records, Duration patience, LongConsumer atStart) {
         long first = 0;
         long atFirst = 0;
         long last = System.nanoTime();
@@ -84,7 +85,7 @@ final class Topic implements AutoCloseable {
                 if (atLast == 0) {
                     first = now;
                     atFirst = seen;
-                    atStart.run();
+                    atStart.accept(seen);
                 }
                 last = now;
                 atLast = seen;

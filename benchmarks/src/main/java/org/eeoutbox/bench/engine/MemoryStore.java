@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
@@ -43,7 +44,7 @@ final class MemoryStore implements OutboxStore {
     MemoryStore(String channel, int shards, int events, int aggregates) {
         for (int i = 0; i < events; i++) {
             int aggregate = i % aggregates;
-            ShardId id = new ShardId(channel, aggregate % shards);
+            ShardId id = new ShardId(channel, ShardHash.of("order", "order-" + aggregate, shards));
             OutboxMessage message = OutboxMessage.about("order", "order-" + aggregate)
                     .type("order.placed")
                     .channel(channel)

@@ -101,6 +101,18 @@ class CommandLineTest {
                 .contains("benchmarks/app", "'" + directory + "'");
     }
 
+    @Test
+    void backlogNamesItsRowsAndChecksItsValues(@TempDir Path directory) throws Exception {
+        assertThat(refusal("backlog", "--quick", "--rows", "large,nothing"))
+                .contains(Arrays.stream(BacklogBenchmark.Row.values())
+                        .map(BacklogBenchmark.Row::name)
+                        .collect(Collectors.joining(",", " of ", ";")));
+        assertThat(refusal("backlog", "--share", "0.25")).contains("percentage", "'0.25'");
+        assertThat(refusal("backlog", "--postgres", "autovacuum")).contains("NAME=VALUE", "'autovacuum'");
+        assertThat(refusal("backlog", "--baseline", directory.toString()))
+                .contains("benchmarks/app", "'" + directory + "'");
+    }
+
     private static String refusal(String... arguments) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of("../bin/bench"), Arrays.stream(arguments))
                 .toList());
