@@ -21,7 +21,8 @@ final class MariaDbHistory extends HistoryDatabase {
         }
         execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT 'orders', "
-                + new BacklogShards("a-", aggregates).mariaDb("seq") + ", UUID(), 'order', CONCAT('a-', seq % " + aggregates
+                + new BacklogShards("a-", aggregates).mariaDb("seq") + ", UUID(), 'order', CONCAT('a-', seq % "
+                + aggregates
                 + "), 'order.placed', 1, seq DIV "
                 + aggregates + " + 1, 'application/json', '" + Payloads.json("a", 1)
                 + "', UTC_TIMESTAMP(6) FROM seq_0_to_"

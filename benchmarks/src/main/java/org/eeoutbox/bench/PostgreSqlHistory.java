@@ -19,7 +19,8 @@ final class PostgreSqlHistory extends HistoryDatabase {
         execute("TRUNCATE outbox_event, outbox_waiting, outbox_blocked, outbox_quarantine");
         execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT 'orders', "
-                + new BacklogShards("a-", aggregates).postgreSql("i") + ", gen_random_uuid(), 'order', 'a-' || i % " + aggregates + ", 'order.placed', 1, i / "
+                + new BacklogShards("a-", aggregates).postgreSql("i") + ", gen_random_uuid(), 'order', 'a-' || i % "
+                + aggregates + ", 'order.placed', 1, i / "
                 + aggregates + " + 1, 'application/json', convert_to('" + Payloads.json("a", 1) + "', 'UTF8'), now()"
                 + " FROM generate_series(0, " + (events - 1) + ") i");
         execute("VACUUM ANALYZE outbox_event");

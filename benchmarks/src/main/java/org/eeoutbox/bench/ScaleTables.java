@@ -53,7 +53,8 @@ final class ScaleTables implements AutoCloseable {
     void addBlocked(String channel, int events, int aggregates) throws SQLException {
         execute("INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
                 + " previous_sequence, held, since) SELECT '" + channel + "', 'order', 'blocked-' || i, "
-                + new BacklogShards("blocked-", aggregates).postgreSql("i") + ", gen_random_uuid(), 1, 0, TRUE, now()" + series(aggregates));
+                + new BacklogShards("blocked-", aggregates).postgreSql("i") + ", gen_random_uuid(), 1, 0, TRUE, now()"
+                + series(aggregates));
         execute("INSERT INTO outbox_waiting (" + COLUMNS + ", reason) SELECT "
                 + ordered(channel, "blocked-", aggregates) + ", '" + Waiting.BLOCKED + "'" + series(events));
         execute("UPDATE outbox_shard SET blocked = blocked + 1");
@@ -70,7 +71,8 @@ final class ScaleTables implements AutoCloseable {
     }
 
     private static String ordered(String channel, String prefix, int aggregates) {
-        return "'" + channel + "', " + new BacklogShards(prefix, aggregates).postgreSql("i") + ", gen_random_uuid(), 'order', '"
+        return "'" + channel + "', " + new BacklogShards(prefix, aggregates).postgreSql("i")
+                + ", gen_random_uuid(), 'order', '"
                 + prefix + "' || i % " + aggregates + ", 'order.placed', 1, i / " + aggregates + " + 1, " + CONTENT
                 + ", now()";
     }

@@ -86,7 +86,8 @@ final class ThrottleBenchmark {
         execute("TRUNCATE outbox_event, outbox_published");
         if (backlog > 0) {
             execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                    + " sequence, content_type, payload, occurred_at) SELECT 'orders', " + new BacklogShards("a-", 1000).postgreSql("i")
+                    + " sequence, content_type, payload, occurred_at) SELECT 'orders', "
+                    + new BacklogShards("a-", 1000).postgreSql("i")
                     + ", gen_random_uuid(), 'order', 'a-' || i % 1000, 'order.placed', 1, i / 1000 + 1,"
                     + " 'application/json', convert_to('" + Payloads.json("a", 1)
                     + "', 'UTF8'), now() FROM generate_series(0, "

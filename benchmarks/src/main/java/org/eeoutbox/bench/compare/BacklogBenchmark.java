@@ -165,8 +165,8 @@ final class BacklogBenchmark implements Callable<Integer> {
     private Table latency(Lab lab) throws InterruptedException {
         Map<Writing, Topic> versions = new LinkedHashMap<>();
         outboxAnd(lab, BASELINE).forEach((server, topic) -> versions.put((Writing) server, topic));
-        Traffic traffic =
-                new Traffic(quick ? new Traffic.Phase(100, 2, 1) : Plan.full(rounds).warmUp(), failures);
+        Traffic traffic = new Traffic(
+                quick ? new Traffic.Phase(100, 2, 1) : Plan.full(rounds).warmUp(), failures);
         traffic.warmUp(versions);
         Table table = new Table("From commit to consumer at 200 events/s", "version");
         new Latency(versions, traffic, failures).measure(table, new Traffic.Phase(200, quick ? 1 : 8, 1), rounds);

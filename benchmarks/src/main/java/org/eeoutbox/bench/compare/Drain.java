@@ -120,7 +120,9 @@ final class Drain {
         double rate = work.events() / (work.events() / perSecond + (System.nanoTime() - drained) / 1e9);
         table.add(contender.name(), RATE, rate);
         // While its connections are open: what one has used is lost for a moment when it ends.
-        start.get().processors().report(table, contender.name(), work.events() - start.get().arrived());
+        start.get()
+                .processors()
+                .report(table, contender.name(), work.events() - start.get().arrived());
         return rate;
     }
 

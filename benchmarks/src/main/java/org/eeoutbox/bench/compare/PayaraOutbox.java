@@ -187,7 +187,8 @@ final class PayaraOutbox implements Writing {
     static String insert(Work work, String channel, int lastSequence, String payload) {
         return "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
                 + " sequence, content_type, payload, occurred_at) SELECT '" + channel + "', "
-                + new BacklogShards("order-", work.aggregates()).postgreSql("i") + ", " + ID + ", 'order', 'order-' || i % " + work.aggregates()
+                + new BacklogShards("order-", work.aggregates()).postgreSql("i") + ", " + ID
+                + ", 'order', 'order-' || i % " + work.aggregates()
                 + ", 'order.placed', 1, i / " + work.aggregates() + " + " + (lastSequence + 1)
                 + ", 'application/json', convert_to("
                 + payload + ", 'UTF8'), now() FROM generate_series(0, " + (work.events() - 1) + ") i";
