@@ -3,21 +3,34 @@ package org.eeoutbox.bench.compare;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /** Draws a run's main results as SVG. It uses no font metrics, so every machine produces the same file. */
 @NullMarked
 final class Chart {
 
-    private record Panel(String title, String unit, String table, String column) {}
+    /** {@code row} gives a contender's row in the table. */
+    private record Panel(String title, String unit, String table, String column, UnaryOperator<String> row) {
+
+        Panel(String title, String unit, String table, String column) {
+            this(title, unit, table, column, UnaryOperator.identity());
+        }
+    }
 
     private record Series(String row, String label, String colour) {}
 
     private static final String RATE = "median events/s, higher is better";
+    private static final Work LARGE = new Work(Plan.full(1).large().events(), 1_000);
     private static final List<Panel> PANELS = List.of(
-            new Panel("Backlog of 1,000 aggregates", RATE, "drain", Drain.RATE),
-            new Panel("Backlog of 20 aggregates", RATE, "hot", Drain.RATE),
-            new Panel("Sustained rate", "events/s, higher is better", "overload", Overload.SUSTAINED),
+            new Panel(
+                    "Sustained drain of " + LARGE.size() + " events",
+                    "events/s, higher is better",
+                    "growth",
+                    Drain.RATE,
+                    contender -> Growth.row(contender, LARGE)),
+            new Panel("Short drain that fits in the buffers", RATE, "drain", Drain.RATE),
+            new Panel("Sustained rate with writers", "events/s, higher is better", "overload", Overload.SUSTAINED),
             new Panel("Latency at 200 events/s", "p50 in ms, lower is better", "latency200", Latency.MEDIAN));
 
     private static final String GREY = "#9aa4af";
@@ -53,7 +66,7 @@ final class Chart {
                     MARGIN + (i / 2) * PANEL_HEIGHT,
                     panel.title(),
                     panel.unit(),
-                    bars(report.table(panel.table()), panel.column())));
+                    bars(report.table(panel.table()), panel)));
         }
         return String.format(Locale.ROOT, """
                 <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d" \
@@ -64,9 +77,10 @@ final class Chart {
                 """, MARGIN + 2 * PANEL_WIDTH, MARGIN + 2 * PANEL_HEIGHT, panels);
     }
 
-    private static String bars(Table table, String column) {
+    private static String bars(Table table, Panel panel) {
         double[] values = SERIES.stream()
-                .mapToDouble(series -> table.median(series.row(), column).orElse(Double.NaN))
+                .mapToDouble(series -> table.median(panel.row().apply(series.row()), panel.column())
+                        .orElse(Double.NaN))
                 .toArray();
         double max = Arrays.stream(values).filter(Double::isFinite).max().orElse(0);
         StringBuilder bars = new StringBuilder();

@@ -47,7 +47,7 @@ final class Growth {
         return table.median(row(contender, work), Drain.RATE);
     }
 
-    private static String row(String contender, Work work) {
+    static String row(String contender, Work work) {
         return contender + ", " + work.size();
     }
 }

@@ -39,6 +39,18 @@ class PageTest {
     }
 
     @Test
+    void theSustainedDrainIsThatOfTheLargeBacklog() throws Exception {
+        Report report = Report.read(Path.of("recorded.json"));
+        Table growth = report.table("growth", "Growth", "contender, events");
+        growth.add("outbox, 200,000", "events/s", 333);
+        growth.add("outbox, 2,000,000", "events/s", 222);
+
+        assertThat(Chart.svg(report))
+                .containsPattern("Sustained drain.*\n.*\n.*EE Outbox.*>222<")
+                .doesNotContain(">333<");
+    }
+
+    @Test
     void aMarkerSelectsColumnsByTheirJsonKeys() {
         Report report = new Report();
         Table table = report.table("latency", "Latency", "contender");
