@@ -41,6 +41,8 @@
     <module>benchmarks/app</module>
     <module>benchmarks/peers</module>
     <module>benchmarks/modulith</module>
+    <module>benchmarks/modulith-listener</module>
+    <module>benchmarks/namastack</module>
     <module>benchmarks</module>
   </modules>
 </project>

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
 final class Consumers implements Callable<Integer> {
 
     static final String MODULITH = "modulith-listener";
+    static final String NAMASTACK = "namastack";
 
     private static final String QUICKSTART = "quickstart";
 
@@ -70,7 +71,7 @@ final class Consumers implements Callable<Integer> {
         long start = System.nanoTime();
         Run.say("Starting the servers");
         Failures failures = new Failures();
-        try (Lab lab = Lab.open(site(), needs(Variant.MODULITH) ? List.of(MODULITH) : List.of(), failures)) {
+        try (Lab lab = Lab.open(site(), peers(), failures)) {
             if (!lab.missing().isEmpty()) {
                 return 1;
             }
@@ -95,6 +96,13 @@ final class Consumers implements Callable<Integer> {
         System.err.println("Each event took effect once. The run took "
                 + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s.");
         return 0;
+    }
+
+    private List<String> peers() {
+        return Target.variants(selected()).stream()
+                .filter(Variant::isPeer)
+                .map(variant -> variant == Variant.MODULITH ? MODULITH : NAMASTACK)
+                .toList();
     }
 
     private Lab.Site site() {
@@ -185,7 +193,8 @@ final class Consumers implements Callable<Integer> {
     private static Map<Variant, MeasuredConsumer> variants(
             PayaraOutbox server, Producer<String, String> producer, Effects effects) {
         Map<Variant, MeasuredConsumer> consumers = new EnumMap<>(Variant.class);
-        for (Variant variant : EnumSet.complementOf(EnumSet.of(Variant.MODULITH, Variant.BASELINE))) {
+        for (Variant variant :
+                EnumSet.complementOf(EnumSet.of(Variant.MODULITH, Variant.NAMASTACK, Variant.BASELINE))) {
             Feed feed = variant.readsKafka()
                     ? new KafkaFeed(producer, variant.channel(), server.database())
                     : new LocalFeed(server, effects, variant);
@@ -196,9 +205,12 @@ final class Consumers implements Callable<Integer> {
 
     private void targets(Lab lab, Map<Variant, MeasuredConsumer> consumers, EffectLatency latency)
             throws SQLException, InterruptedException {
-        if (needs(Variant.MODULITH)) {
-            Contender peer = lab.contenders().keySet().iterator().next();
-            consumers.put(Variant.MODULITH, MeasuredConsumer.modulith(peer));
+        for (Contender peer : lab.contenders().keySet()) {
+            if (peer.name().equals(MODULITH)) {
+                consumers.put(Variant.MODULITH, MeasuredConsumer.modulith(peer));
+            } else {
+                consumers.put(Variant.NAMASTACK, MeasuredConsumer.namastack(peer));
+            }
         }
         TargetRun run = new TargetRun(selected(), consumers, backlog());
         run.warmUp(warmUp);

@@ -21,8 +21,8 @@ interface Feed {
         return 0;
     }
 
-    /** Spring Modulith's incomplete publications, resubmitted as after a restart. */
-    static Feed modulith(Contender peer, Effects effects) {
+    /** Another outbox's backlog. The query counts the events that it has not marked as delivered. */
+    static Feed peer(Contender peer, Effects effects, String incomplete) {
         return new Feed() {
             @Override
             public void prepare(Work work) throws SQLException {
@@ -37,7 +37,7 @@ interface Feed {
             @Override
             public void finish() throws SQLException, InterruptedException {
                 peer.halt();
-                effects.awaitNone("SELECT count(*) FROM event_publication WHERE completion_date IS NULL");
+                effects.awaitNone(incomplete);
             }
         };
     }

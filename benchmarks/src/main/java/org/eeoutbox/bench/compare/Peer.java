@@ -44,10 +44,16 @@ final class Peer implements Writing {
                             + " keeps no order; a backlog leaves as after a restart"),
             "modulith-listener",
             new Setup(
-                    "modulith",
+                    "modulith-listener",
                     "org.eeoutbox.bench.modulith.ModulithMain",
                     1,
-                    "Spring Modulith with an @ApplicationModuleListener instead of Kafka"));
+                    "Spring Modulith 2.1.1 with an @ApplicationModuleListener instead of Kafka"),
+            Consumers.NAMASTACK,
+            new Setup(
+                    "namastack",
+                    "org.eeoutbox.bench.namastack.NamastackMain",
+                    1,
+                    "namastack-outbox 1.6.0, JDBC, 8 threads, 800 keys per poll, 25 ms between polls"));
 
     private static final long BOOT_MILLIS = 120_000;
 
@@ -127,6 +133,11 @@ final class Peer implements Writing {
     @Override
     public String topic() {
         return "bench-" + name;
+    }
+
+    @Override
+    public boolean mustKeepOrder() {
+        return name.equals(Consumers.NAMASTACK);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.eeoutbox.bench.compare.Variant.KAFKA;
 import static org.eeoutbox.bench.compare.Variant.KAFKA_BATCHED;
 import static org.eeoutbox.bench.compare.Variant.LOCAL;
 import static org.eeoutbox.bench.compare.Variant.MODULITH;
+import static org.eeoutbox.bench.compare.Variant.NAMASTACK;
 import static org.eeoutbox.bench.compare.Variant.QUARANTINING;
 
 import java.math.BigDecimal;
@@ -49,6 +50,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
     private static final List<Target> ALL = List.of(
             new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
             new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
+            new Target("local delivery / namastack-outbox", LOCAL, NAMASTACK, 1, List.of("namastack")),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
             new Target("`on-failure=park` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),

@@ -37,7 +37,7 @@ final class TargetRun {
         Run.say("Warming up the consumers");
         List<MeasuredConsumer> own = new ArrayList<>();
         for (Variant variant : Target.variants(targets)) {
-            if (variant == Variant.MODULITH) {
+            if (variant.isPeer()) {
                 consumer(variant).warmUp(work, time);
             } else {
                 own.add(consumer(variant));

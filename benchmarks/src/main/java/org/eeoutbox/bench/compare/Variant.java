@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 enum Variant {
     // In the order of measurement, so that what is compared is close in time.
     MODULITH("Spring Modulith", ""),
+    NAMASTACK("namastack-outbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
     BASELINE("the baseline, local", "outbox"),
     QUARANTINING("local, `on-failure=park`", "quarantining"),
@@ -44,12 +45,17 @@ enum Variant {
         return channel;
     }
 
+    /** Whether it is another outbox, in a JVM of its own. */
+    boolean isPeer() {
+        return this == MODULITH || this == NAMASTACK;
+    }
+
     boolean readsKafka() {
         return this == KAFKA || this == KAFKA_BATCHED;
     }
 
     boolean isLocalChannel() {
-        return this != MODULITH && this != BASELINE && !readsKafka();
+        return !isPeer() && this != BASELINE && !readsKafka();
     }
 
     boolean hasFailures() {

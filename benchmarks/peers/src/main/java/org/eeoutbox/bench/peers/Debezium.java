@@ -46,7 +46,7 @@ final class Debezium implements Peer {
 
     Debezium(Target target, Map<String, String> tuning) throws IOException, SQLException, InterruptedException {
         topic = target.topic();
-        producer = target.producer();
+        producer = PeerProducers.of(target);
         pool.setJdbcUrl(target.url());
         pool.setUsername(Target.USER);
         execute("CREATE TABLE outboxevent (id uuid PRIMARY KEY, aggregatetype varchar(255) NOT NULL,"

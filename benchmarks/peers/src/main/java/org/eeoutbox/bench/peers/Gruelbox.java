@@ -51,7 +51,7 @@ final class Gruelbox implements Peer {
         pool.setUsername(Target.USER);
         pool.setMaximumPoolSize(2 * THREADS + 2);
         transactions = TransactionManager.fromDataSource(pool);
-        KafkaProducer<String, byte[]> producer = target.producer();
+        KafkaProducer<String, byte[]> producer = PeerProducers.of(target);
         Sender sender = (aggregate, payload) -> producer.send(
                         new ProducerRecord<>(target.topic(), aggregate, payload.getBytes(StandardCharsets.UTF_8)))
                 .get();
