@@ -44,7 +44,8 @@ public final class BacklogPacer {
     // The state of the current drain.
     private @Nullable Reading last;
     private boolean reading;
-    private volatile boolean yielding;
+    private boolean measured;
+    private boolean yielding;
     private long yieldingSince;
     private long loadSeenAt;
     private long arrivals;
@@ -63,12 +64,15 @@ public final class BacklogPacer {
         }
     }
 
-    /** The most events that one transaction should take from backlogs now. */
+    /** The most events that one transaction should take from backlogs now. A drain begins with small claims, until the load is known. */
     int maxRows() {
-        if (!yielding) {
+        if (!enabled) {
             return Integer.MAX_VALUE;
         }
         synchronized (this) {
+            if (measured && !yielding) {
+                return Integer.MAX_VALUE;
+            }
             return (int) Math.min(Integer.MAX_VALUE, Math.max(CLAIM_ROWS, arrivals));
         }
     }
@@ -83,6 +87,7 @@ public final class BacklogPacer {
                 draining.add(shard);
             } else if (draining.remove(shard) && draining.isEmpty()) {
                 last = null;
+                measured = false;
                 yielding = false;
                 arrivals = 0;
             }
@@ -142,6 +147,7 @@ public final class BacklogPacer {
         if (last == null) {
             yielding = false;
         } else if (before != null) {
+            measured = true;
             compare(before, last);
         }
     }

@@ -50,6 +50,15 @@ class BacklogPacerTest {
     }
 
     @Test
+    void eachDrainBeginsWithSmallClaimsButWithoutPauses() {
+        commitsIn(200, 0);
+        pacer.setDraining(SHARD, false);
+
+        assertThat(pacer.maxRows()).isEqualTo(250);
+        assertThat(pauseAfterClaim(250, 40)).isZero();
+    }
+
+    @Test
     void itYieldsFromTwoHundredCommitsASecond() {
         commitsIn(1_000, 199);
         assertThat(yields()).isFalse();
@@ -118,7 +127,6 @@ class BacklogPacerTest {
         IntStream.range(0, 1_000).forEach(i -> store.append(SHARD, "a"));
         commitsIn(200, 100);
         pacer.setDraining(SHARD, false);
-        assertThat(yields()).isFalse();
         IntStream.range(0, 1_000).forEach(i -> store.append(SHARD, "a"));
 
         pacer.setDraining(SHARD, true);
@@ -135,7 +143,7 @@ class BacklogPacerTest {
 
         pacer.setDraining(SHARD, false);
 
-        assertThat(yields()).isTrue();
+        assertThat(pauseAfterClaim(250, 40)).isEqualTo(120);
     }
 
     @Test

@@ -36,7 +36,7 @@ class RelayShareTest extends RelayFixture {
                             new BacklogPacer(new BacklogShare(25), now::get),
                             () -> false)));
 
-    /** Two claims of 500 until the load is known, and then one of 250. */
+    /** Two claims until the load is known, and then one that is charged. */
     @BeforeEach
     void drainUntilThePause() {
         store.transactions = () -> now.get() / MILLI;
@@ -44,7 +44,7 @@ class RelayShareTest extends RelayFixture {
             now.addAndGet(MILLI);
             self.confirm(event);
         };
-        IntStream.range(0, 4_000).forEach(i -> store.append(SHARD, "a" + i % 7));
+        IntStream.range(0, 3_500).forEach(i -> store.append(SHARD, "a" + i % 7));
         relay.start();
         relay.wake(Set.of(SHARD));
         eventually().until(() -> store.size() == 2_750);
