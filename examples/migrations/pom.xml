@@ -13,6 +13,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.examples.migrations</automatic.module.name>
+    <it.smoke>ProductionPathPostgreSqlIT</it.smoke>
     <flyway.version>13.13.0</flyway.version>
     <!-- The last release under the Apache licence. -->
     <liquibase.version>4.33.0</liquibase.version>
@@ -65,6 +66,12 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-cli</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -59,4 +59,13 @@
     </preConditions>
     <sqlFile path="${outbox.ddl}/v7.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
+
+  <!-- Keep these last, so that the roles get their privileges on new tables. Remove them if you use no roles. -->
+  <changeSet id="outbox-roles-postgresql" author="eeoutbox" dbms="postgresql" runAlways="true" runOnChange="true">
+    <sqlFile path="${outbox.ddl}/roles.sql" encoding="UTF-8" stripComments="false" splitStatements="false"/>
+  </changeSet>
+
+  <changeSet id="outbox-roles" author="eeoutbox" dbms="mariadb,mysql" runAlways="true" runOnChange="true">
+    <sqlFile path="${outbox.ddl}/roles.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
 </databaseChangeLog>

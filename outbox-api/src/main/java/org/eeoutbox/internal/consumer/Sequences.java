@@ -1,5 +1,9 @@
 package org.eeoutbox.internal.consumer;
 
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
 /** How sequences continue above a floor, which is a whole second counted in microseconds since 1970. */
 public final class Sequences {
 
@@ -20,6 +24,20 @@ public final class Sequences {
      */
     public static long predecessor(long sequence) {
         return sequence == firstAboveFloor(sequence) ? 0 : sequence - 1;
+    }
+
+    /**
+     * Explains sequences above a floor to an operator, who might take them for corruption.
+     *
+     * @param shown the sequences on a page
+     * @return a note, if one of them needs it
+     */
+    public static Optional<String> explain(Stream<OptionalLong> shown) {
+        return shown.anyMatch(sequence -> sequence.orElse(0) > LOWEST_FLOOR)
+                ? Optional.of("A sequence above 10^15 is normal, and does not count the aggregate's events. With"
+                        + " outbox.aggregate.retention, or after restart-sequences, aggregates start above"
+                        + " all earlier sequences, so that none is used twice. Consumers see no gap.")
+                : Optional.empty();
     }
 
     /**

@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The database-specific checks of {@code outboxctl doctor}, registered for {@link ServiceLoader}. They run in
- * auto-commit mode and change nothing. They never report another session's SQL, which may hold a payload.
+ * auto-commit mode and change nothing. They never report another session's SQL, which may hold a payload. The console runs
+ * those of privileges too, in a transaction.
  */
 @NullMarked
 public interface Diagnostics {
@@ -32,9 +33,14 @@ public interface Diagnostics {
         return true;
     }
 
-    /** The same for UPDATE of one column. */
-    default boolean mayUpdate(Sql sql, String table, String column) throws SQLException {
+    /** The same for one column. */
+    default boolean isGranted(Sql sql, String privilege, String table, String column) throws SQLException {
         return true;
+    }
+
+    /** Whether roles.sql has set a role up for these tables, but without a privilege; {@code false} if the session cannot tell. */
+    default boolean roleLacks(Sql sql, String role, RolePrivilege privilege) throws SQLException {
+        return false;
     }
 
     /** Finds missing history indexes of schema version 3. */

@@ -5,12 +5,19 @@ import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.operations.PrivilegeReport;
 import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.dialect.Diagnostics;
+import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.RoleAudit;
+import org.eeoutbox.jpa.dialect.RolePrivilege;
+import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.operations.Access.Subject;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
@@ -29,6 +36,7 @@ import org.eeoutbox.jpa.operations.view.OverviewQuery;
 import org.eeoutbox.jpa.operations.view.Summaries;
 import org.eeoutbox.jpa.operations.view.TimelineQuery;
 import org.eeoutbox.jpa.operations.view.Views;
+import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
@@ -51,7 +59,7 @@ import org.jspecify.annotations.NullMarked;
 /** The read-only views, built like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
-public class GuardedInspection implements OutboxInspection {
+public class GuardedInspection implements OutboxInspection, PrivilegeReport {
 
     @Inject
     private Stores stores;
@@ -98,6 +106,24 @@ public class GuardedInspection implements OutboxInspection {
                                         session.stoppedChannels(),
                                         session.subscriptions())
                                 .read());
+    }
+
+    @Override
+    public Optional<String> missingPrivileges(String role) {
+        return access().run(VIEWER, Subject.NONE, operator -> operator.run("check the privileges", session -> missingPrivileges(session, operator.schema().names(), role)));
+    }
+
+    private static Optional<String> missingPrivileges(Session session, Names names, String role) throws SQLException {
+        Dialect dialect = session.dialect();
+        Optional<RoleAudit> found = RoleAudit.of(session.sql(), new Scripts(dialect, names), Diagnostics.of(dialect));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        RoleAudit audit = found.get();
+        List<RolePrivilege> missing = audit.missingInSession(role);
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The application's database user lacks " + audit.summarize(missing) + ". " + audit.fix(role));
     }
 
     @Override

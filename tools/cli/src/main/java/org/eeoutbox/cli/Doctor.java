@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.schema.VersionRows;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.Overview;
 import org.jspecify.annotations.NullMarked;
@@ -91,12 +92,20 @@ final class Doctor {
     }
 
     private List<Finding> schema() throws SQLException {
+        VersionRows rows = VersionRows.read(sql.connection(), scripts);
+        Optional<String> missingRows = rows.problem(names);
+        if (rows.lost() && missingRows.isPresent()) {
+            return List.of(Finding.error(missingRows.get(), rows.fix()));
+        }
         Optional<String> problem = new Migrations(sql.connection(), dialect, names).check(false, ".");
         if (problem.isPresent()) {
             return List.of(Finding.error(
                     problem.get(), "First check --url, --schema, --prefix and that this user may see the tables."));
         }
-        int version = scripts.installed(sql.connection());
+        if (missingRows.isPresent()) {
+            return List.of(Finding.warning(missingRows.get() + " Some features do not work without them.", rows.fix()));
+        }
+        int version = rows.version();
         return version >= scripts.latest()
                 ? List.of()
                 : List.of(Finding.warning(

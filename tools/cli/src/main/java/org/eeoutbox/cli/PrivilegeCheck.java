@@ -4,17 +4,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Finding;
+import org.eeoutbox.jpa.dialect.RoleAudit;
+import org.eeoutbox.jpa.dialect.RolePrivilege;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.jspecify.annotations.NullMarked;
 
-/** Compares the session's privileges with roles.sql, however they were granted. */
+/** Reports the privileges of roles.sql that are missing. Those that only an optional feature needs are advice. */
 @NullMarked
 record PrivilegeCheck(Sql sql, Scripts scripts, Diagnostics diagnostics) {
 
@@ -22,70 +20,67 @@ record PrivilegeCheck(Sql sql, Scripts scripts, Diagnostics diagnostics) {
         APPLICATION,
         RELAY,
         OPERATOR,
-        ERASER
+        ERASER;
+
+        String inScript() {
+            return "outbox_" + Names.of(this);
+        }
     }
 
-    private static final Pattern GRANT =
-            Pattern.compile("(?m)^GRANT ([A-Z, ]+)\\s+ON (?:SEQUENCE )?([\\w,\\s]+?)\\s+TO ([^;]+);");
-
-    private static final Pattern COLUMN_GRANT = Pattern.compile("(?m)^GRANT UPDATE \\((.+)\\) ON (\\w+) TO ([^;]+);");
-
     List<Finding> run(List<Role> roles) throws SQLException {
-        Optional<String> script = scripts.source("roles");
-        if (script.isEmpty()) {
+        if (!scripts.dialect().exists(sql.connection(), scripts.names(), "outbox_schema")) {
+            return List.of(Finding.skipped(
+                    "This user sees no outbox tables.",
+                    "Fix the schema first. If the tables exist, run the output of 'outboxctl schema print --roles' as"
+                            + " an administrator, and grant this user its roles."));
+        }
+        Optional<RoleAudit> found = RoleAudit.of(sql, scripts, diagnostics);
+        if (found.isEmpty()) {
             return List.of(
                     Finding.skipped("There is no roles script for this database.", "Connect as the tables' owner."));
         }
-        if (!exists("outbox_schema")) {
-            return List.of(Finding.skipped("This user sees no outbox tables.", "Fix the schema first."));
-        }
+        RoleAudit audit = found.get();
         List<Finding> findings = new ArrayList<>();
-        for (Role role : roles) {
-            String name = "outbox_" + Names.of(role);
-            Set<String> missing = new TreeSet<>();
-            for (MatchResult grant : GRANT.matcher(script.get()).results().toList()) {
-                if (items(grant.group(3)).contains(name)) {
-                    missing.addAll(missing(items(grant.group(1)), items(grant.group(2))));
-                }
+        for (Role role : Role.values()) {
+            List<RolePrivilege> missing = roles.contains(role) ? audit.missingInSession(role.inScript()) : List.of();
+            if (missing.isEmpty()) {
+                outdatedRole(audit, role).ifPresent(findings::add);
+            } else {
+                findings.add(new Finding(
+                        RoleAudit.isOptional(missing) ? Finding.Severity.ADVICE : Finding.Severity.ERROR,
+                        "This user lacks " + audit.describe(missing) + ".",
+                        audit.fix(role.inScript())));
             }
-            for (MatchResult grant :
-                    COLUMN_GRANT.matcher(script.get()).results().toList()) {
-                for (String column : items(grant.group(1))) {
-                    if (items(grant.group(3)).contains(name) && !diagnostics.mayUpdate(sql, grant.group(2), column)) {
-                        missing.add(
-                                "UPDATE (" + column + ") on " + scripts.names().value(grant.group(2)));
-                    }
-                }
-            }
-            if (!missing.isEmpty()) {
-                findings.add(Finding.error(
-                        "This user lacks " + String.join(", ", missing) + ".",
-                        "Run the output of 'outboxctl schema print --roles' as an administrator, and grant this user the role "
-                                + scripts.names().value(name) + "."));
-            }
+        }
+        if (roles.contains(Role.RELAY) && !roles.contains(Role.OPERATOR)) {
+            console(audit).ifPresent(findings::add);
         }
         return findings;
     }
 
-    /** An older schema may lack a table. In a current one, InnoDB's catalog hides those without any privilege. */
-    private List<String> missing(List<String> privileges, List<String> relations) throws SQLException {
-        boolean current = scripts.installed(sql.connection()) >= scripts.latest();
-        List<String> missing = new ArrayList<>();
-        for (String relation : relations) {
-            for (String privilege : privileges) {
-                if ((current || exists(relation)) && !diagnostics.isGranted(sql, privilege, relation)) {
-                    missing.add(privilege + " on " + scripts.names().value(relation));
-                }
-            }
+    /** The owner who has just migrated lacks nothing, but the roles may. */
+    private Optional<Finding> outdatedRole(RoleAudit audit, Role role) throws SQLException {
+        List<RolePrivilege> missing = audit.missingInRole(role.inScript());
+        if (missing.isEmpty()) {
+            return Optional.empty();
         }
-        return missing;
+        return Optional.of(new Finding(
+                Finding.Severity.ADVICE,
+                "The role " + scripts.names().value(role.inScript()) + " lacks " + audit.describe(missing) + ".",
+                "Run the output of 'outboxctl schema print --roles' as the owner, as after every migration."));
     }
 
-    private boolean exists(String relation) throws SQLException {
-        return scripts.dialect().exists(sql.connection(), scripts.names(), relation);
-    }
-
-    private static List<String> items(String list) {
-        return List.of(list.strip().split(",\\s*"));
+    /** The console and the operations bean use the relay's connections. */
+    private Optional<Finding> console(RoleAudit audit) throws SQLException {
+        String operator = Role.OPERATOR.inScript();
+        List<RolePrivilege> missing = audit.missingInSession(operator);
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                Finding.Severity.ADVICE,
+                "Some actions of the console and the operations bean would fail, because this user lacks "
+                        + audit.summarize(missing) + ".",
+                audit.fix(operator) + " If operators use only outboxctl, nothing needs to change."));
     }
 }

@@ -12,6 +12,7 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.MigrationAttempts;
 import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.schema.VersionRows;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -47,6 +48,9 @@ final class SchemaMigrateCommand extends BaseCommand {
                 applied.forEach(version -> out().println("Applied version " + version + "."));
                 out().println(status.text());
             }
+            if (result.before() > 0 && !applied.isEmpty() && scripts.source("roles").isPresent()) {
+                tell("If you use the database roles, run the SQL from 'outboxctl schema print --roles' again.");
+            }
             return status.exitCode();
         }
     }
@@ -56,13 +60,13 @@ final class SchemaMigrateCommand extends BaseCommand {
     private Result migrate(Connection connection, Scripts scripts) throws SQLException {
         boolean atomic = !connection.getMetaData().dataDefinitionCausesTransactionCommit();
         lock(Sql.verbatim(connection), scripts.dialect().name());
-        int found = scripts.installed(connection);
+        int found = VersionRows.read(connection, scripts).version();
         try {
             return new MigrationAttempts(connection, scripts.dialect())
                     .run(
                             // Between atomic attempts another run may finish. Otherwise the progress is this run's own.
                             sql -> new Result(
-                                    atomic ? scripts.installed(connection) : found,
+                                    atomic ? VersionRows.read(connection, scripts).version() : found,
                                     SchemaStatus.check(connection, scripts, true)),
                             this::keepWaiting);
         } catch (SQLException e) {

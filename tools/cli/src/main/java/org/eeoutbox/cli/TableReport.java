@@ -6,6 +6,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
@@ -52,6 +54,8 @@ final class TableReport implements Report {
                             : row(event));
         }
         table(rows);
+        Sequences.explain(page.items().stream().map(ListedEvent::eventSequence))
+                .ifPresent(note -> out.println("Note: " + note));
         page.next().ifPresent(next -> out.println("Next page: --after " + next));
     }
 
@@ -127,6 +131,7 @@ final class TableReport implements Report {
         line("aggregate", new AggregateKey(listed.channel(), stored.type(), stored.id()).toString());
         String withoutSequence = isCopy ? "none known" : "none: unordered";
         line("sequence", listed.eventSequence().isPresent() ? sequence(listed) : withoutSequence);
+        Sequences.explain(Stream.of(listed.eventSequence())).ifPresent(note -> line("note", note));
         line("type", event.type() + ", version " + event.version());
         line(isCopy ? "parked" : "occurred", event.occurredAt().toString());
         line(

@@ -3,14 +3,17 @@ package org.eeoutbox.cli;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
@@ -41,6 +44,17 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         Stream.concat(result.notes().stream(), result.aggregate().stream().flatMap(view -> view.notes().stream()))
                 .distinct()
                 .forEach(note -> line("", "Note: " + note));
+        Sequences.explain(sequences(result)).ifPresent(note -> line("", "Note: " + note));
+    }
+
+    private static Stream<OptionalLong> sequences(InspectCommand.Result result) {
+        List<OptionalLong> shown = new ArrayList<>();
+        result.events().forEach(event -> shown.add(event.sequence()));
+        result.aggregate().ifPresent(view -> {
+            view.events().forEach(event -> shown.add(event.sequence()));
+            view.progress().forEach(progress -> shown.add(OptionalLong.of(progress.sequence())));
+        });
+        return shown.stream();
     }
 
     private void aggregate(AggregateView view) {

@@ -208,6 +208,20 @@ abstract class DoctorContract {
         }
     }
 
+    SetUpScenario setUp() {
+        return new SetUpScenario(environment, sql.connection());
+    }
+
+    @Test
+    void migrateRestoresAnEmptyVersionTable() throws SQLException {
+        setUp().migrateRestoresTheRowsOfEveryVersion();
+    }
+
+    @Test
+    void theStartExplainsAnEmptyVersionTable() throws SQLException {
+        setUp().everyModeOfTheStartHasAWayOut();
+    }
+
     @Test
     void findsAMissingIndex() throws SQLException {
         assertThat(findings("indexes")).isEmpty();

@@ -29,6 +29,11 @@ abstract class DoctorInnoDbContract extends DoctorContract {
     }
 
     @Test
+    void advisesOnTheGrantsOfOptionalFeatures() throws SQLException {
+        setUp().doctorNamesTheGrantsThatAMigrationAndTheConsoleNeed();
+    }
+
+    @Test
     void findsMissingPrivileges() throws SQLException {
         assertOperatorPrivileges();
     }

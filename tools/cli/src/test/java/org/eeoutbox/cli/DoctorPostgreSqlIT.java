@@ -35,6 +35,11 @@ class DoctorPostgreSqlIT extends DoctorContract {
     }
 
     @Test
+    void advisesOnTheGrantsOfOptionalFeatures() throws SQLException {
+        setUp().doctorNamesTheGrantsThatAMigrationAndTheConsoleNeed();
+    }
+
+    @Test
     void findsMissingPrivileges() throws SQLException {
         sql.execute(run("schema print --roles").out());
         sql.execute("CREATE USER olga IN ROLE outbox_operator; CREATE USER app IN ROLE outbox_application");

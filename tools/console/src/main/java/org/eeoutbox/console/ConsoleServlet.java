@@ -32,6 +32,7 @@ public class ConsoleServlet extends HttpServlet {
     transient Backend backend;
 
     transient DashboardCache dashboards = new DashboardCache(System::nanoTime);
+    transient PrivilegeNotices privileges = new PrivilegeNotices(System::nanoTime);
 
     /** For the container. */
     public ConsoleServlet() {}
@@ -46,7 +47,7 @@ public class ConsoleServlet extends HttpServlet {
         HEADERS.forEach(response::setHeader);
         Exchange exchange = new Exchange(request, response);
         boolean api = path.startsWith(API);
-        Frontend frontend = api ? new JsonApi(backend, exchange) : new Pages(backend, exchange, dashboards);
+        Frontend frontend = api ? new JsonApi(backend, exchange) : new Pages(backend, exchange, dashboards, privileges);
         try {
             if (assetType != null) {
                 exchange.allow("GET", "HEAD");

@@ -21,6 +21,8 @@ final class HtmlResponse {
         put("operator", exchange.isOperator());
         put("page", "error");
         put("dashboard", null);
+        put("missingPrivileges", null);
+        put("sequenceNote", null);
         put("storeQuery", "");
         put("storeAnd", "");
     }

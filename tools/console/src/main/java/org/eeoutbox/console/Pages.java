@@ -19,9 +19,11 @@ final class Pages implements Frontend {
     private final Exchange exchange;
     private final HtmlResponse html;
     private final DashboardCache dashboards;
+    private final PrivilegeNotices privileges;
 
-    Pages(Backend backend, Exchange exchange, DashboardCache dashboards) {
+    Pages(Backend backend, Exchange exchange, DashboardCache dashboards, PrivilegeNotices privileges) {
         this.dashboards = dashboards;
+        this.privileges = privileges;
         this.backend = backend;
         this.exchange = exchange;
         this.html = new HtmlResponse(exchange);
@@ -66,6 +68,8 @@ final class Pages implements Frontend {
             Queries queries = new Queries(store);
             Record result = query == Query.EVENTS ? queries.find(in.criteria(in.state()), in) : queries.run(query, in);
             html.putAll(result);
+            html.put("sequenceNote", SequenceNote.of(result).orElse(null));
+            warnOfPrivileges(query, store, in);
             if (result instanceof AggregateView aggregate) {
                 html.put("events", Finder.blockersFirst(aggregate));
             }
@@ -104,6 +108,12 @@ final class Pages implements Frontend {
 
     private void countTrouble(Backend store, Parameters in) {
         html.put("dashboard", dashboards.get(storeName(in), store).orElse(null));
+    }
+
+    private void warnOfPrivileges(Route page, Backend store, Parameters in) {
+        if (exchange.isOperator()) {
+            html.put("missingPrivileges", privileges.on(page, storeName(in), store).orElse(null));
+        }
     }
 
     private String storeName(Parameters in) {
@@ -156,15 +166,14 @@ final class Pages implements Frontend {
             Optional<Instant> shownAt = new Parameters(values).time(Submission.FIELD);
             html.put(Submission.FIELD, values.remove(Submission.FIELD));
             Parameters in = new Parameters(values).checkedFor(action);
-            pages(action, in).submit(in, shownAt);
+            Backend store = new StoreChoice(backend, html).choose(action, in);
+            new ActionPages(store, html, action).submit(in, shownAt);
         } else {
             Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(action);
-            pages(action, in).ask(in);
+            Backend store = new StoreChoice(backend, html).choose(action, in);
+            warnOfPrivileges(action, store, in);
+            new ActionPages(store, html, action).ask(in);
         }
-    }
-
-    private ActionPages pages(Action action, Parameters in) {
-        return new ActionPages(new StoreChoice(backend, html).choose(action, in), html, action);
     }
 
     @Override

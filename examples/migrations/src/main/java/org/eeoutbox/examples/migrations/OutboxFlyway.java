@@ -9,7 +9,8 @@ public final class OutboxFlyway {
     private OutboxFlyway() {}
 
     /**
-     * Creates or upgrades the tables. Run your own migrations first: by default, Flyway starts only on an empty schema.
+     * Creates or upgrades the tables, and grants the outbox's roles their privileges. Run your own migrations first: by
+     * default, Flyway starts only on an empty schema.
      *
      * @param dataSource connects as the owner of the schema
      * @param database postgresql, mariadb, mysql or h2
@@ -21,6 +22,8 @@ public final class OutboxFlyway {
                 .locations("classpath:META-INF/outbox/ddl/" + database)
                 .failOnMissingLocations(true)
                 .sqlMigrationPrefix("v")
+                // Runs roles.sql after the versions, and again when a release changes it. Remove this if you use no roles.
+                .repeatableSqlMigrationPrefix("roles")
                 .table("flyway_outbox_history")
                 .baselineOnMigrate(true)
                 .baselineVersion(Integer.toString(baseline))

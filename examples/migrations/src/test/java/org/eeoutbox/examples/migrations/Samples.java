@@ -58,7 +58,7 @@ final class Samples {
         }
     }
 
-    private static void liquibase(DataSource source) throws Exception {
+    static void liquibase(DataSource source) throws Exception {
         // Liquibase would otherwise send usage data to its maker.
         System.setProperty("liquibase.analytics.enabled", "false");
         try (Connection connection = source.getConnection()) {

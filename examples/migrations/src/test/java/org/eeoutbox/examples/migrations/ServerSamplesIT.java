@@ -26,6 +26,7 @@ class ServerSamplesIT {
     @Test
     void mariadb() throws Exception {
         try (MariaDb server = MariaDb.start()) {
+            server.checkPrivileges();
             verify(server, name -> new MariaDbDataSource(url(server, name)));
         }
     }

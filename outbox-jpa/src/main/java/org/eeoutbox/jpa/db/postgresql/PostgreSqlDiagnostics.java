@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.Finding;
+import org.eeoutbox.jpa.dialect.RolePrivilege;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -25,13 +26,30 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
 
     @Override
     public boolean isGranted(Sql sql, String privilege, String relation) throws SQLException {
-        String kind = relation.equals("outbox_position") ? "sequence" : "table";
-        return sql.exists("SELECT 1 WHERE has_" + kind + "_privilege('" + relation + "', ?)", privilege);
+        return sql.exists("SELECT 1 WHERE has_" + kind(relation) + "_privilege('" + relation + "', ?)", privilege);
     }
 
     @Override
-    public boolean mayUpdate(Sql sql, String table, String column) throws SQLException {
-        return sql.exists("SELECT 1 WHERE has_column_privilege('" + table + "', ?, 'UPDATE')", column);
+    public boolean isGranted(Sql sql, String privilege, String table, String column) throws SQLException {
+        return sql.exists("SELECT 1 WHERE has_column_privilege('" + table + "', ?, ?)", column, privilege);
+    }
+
+    /** Roles belong to the whole server, so one that cannot read outbox_schema is another database's. */
+    @Override
+    public boolean roleLacks(Sql sql, String role, RolePrivilege privilege) throws SQLException {
+        String object = "(oid, '" + privilege.relation() + "', ";
+        String test = privilege.column() == null
+                ? "has_" + kind(privilege.relation()) + "_privilege" + object
+                : "has_column_privilege" + object + "'" + privilege.column() + "', ";
+        return sql.exists(
+                "SELECT 1 FROM pg_roles WHERE rolname = ? AND has_table_privilege(oid, 'outbox_schema', 'SELECT')"
+                        + " AND NOT " + test + "?)",
+                role,
+                privilege.kind());
+    }
+
+    private static String kind(String relation) {
+        return relation.equals("outbox_position") ? "sequence" : "table";
     }
 
     @Override

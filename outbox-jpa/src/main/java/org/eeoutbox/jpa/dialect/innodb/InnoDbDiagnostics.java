@@ -34,8 +34,9 @@ public final class InnoDbDiagnostics implements Diagnostics {
             // Finding a column needs SELECT, and so do the outbox's updates.
             case "UPDATE" ->
                 isGranted(sql, "SELECT", relation)
-                        && mayUpdate(
+                        && isGranted(
                                 sql,
+                                privilege,
                                 relation,
                                 sql.strings("SHOW COLUMNS FROM " + relation).get(0));
             // SHOW VIEW only makes a table visible, which the schema check covers.
@@ -44,8 +45,12 @@ public final class InnoDbDiagnostics implements Diagnostics {
     }
 
     @Override
-    public boolean mayUpdate(Sql sql, String table, String column) throws SQLException {
-        return mayRun(sql, "UPDATE " + table + " SET " + column + " = NULL WHERE 1 = 0");
+    public boolean isGranted(Sql sql, String privilege, String table, String column) throws SQLException {
+        return switch (privilege) {
+            case "SELECT" -> mayRun(sql, "SELECT " + column + " FROM " + table + " WHERE 1 = 0");
+            case "INSERT" -> mayRun(sql, "INSERT IGNORE INTO " + table + " (" + column + ") VALUES (NULL)");
+            default -> mayRun(sql, "UPDATE " + table + " SET " + column + " = NULL WHERE 1 = 0");
+        };
     }
 
     /** The catalog omits privileges that come from roles. EXPLAIN checks them without running the statement. */

@@ -1,0 +1,130 @@
+package org.eeoutbox.examples.migrations;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.eeoutbox.cli.Outboxctl;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.DatabaseProduct;
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.MySql;
+import org.eeoutbox.operations.Intent;
+import org.flywaydb.core.Flyway;
+
+/** Follows docs/production.md from an empty server, with the page's own SQL and commands. */
+record ProductionPath(DatabaseServer server) {
+
+    private static final Path PAGE = Path.of("../../docs/production.md");
+
+    private interface Migration {
+        void run(DataSource owner) throws Exception;
+    }
+
+    void verify() throws Exception {
+        follow(owner -> OutboxFlyway.migrate(owner, server.product().id(), 0));
+        execute(server.dataSource(), "DROP DATABASE shop; DROP USER dba, shop, olga;");
+        execute(server.dataSource(), "DROP ROLE outbox_application, outbox_relay, outbox_operator, outbox_eraser;");
+        if (server.product() == DatabaseProduct.MARIADB) {
+            execute(server.dataSource(), "DROP ROLE shop_role, olga_role;");
+        }
+        follow(Samples::liquibase);
+    }
+
+    private void follow(Migration migration) throws Exception {
+        execute(server.dataSource(), block("-- " + server.product().id() + ", as an administrator"));
+        execute(as("dba"), "CREATE TABLE invoice (id bigint PRIMARY KEY);");
+        migration.run(as("dba"));
+        execute(as("dba"), block("-- as dba, for each"));
+        if (server.product() == DatabaseProduct.POSTGRESQL) {
+            execute(as("dba"), block("-- postgresql, as dba"));
+        }
+        // Every later deployment migrates again.
+        migration.run(as("dba"));
+
+        List<String> commands = block("export outbox_url")
+                .lines()
+                .filter(line -> line.startsWith("outboxctl doctor"))
+                .toList();
+        assertThat(commands).hasSize(2);
+        for (String command : commands) {
+            assertThat(outboxctl(command)).contains("ok       schema", "ok       privileges", "ok       timeouts");
+        }
+        useAsTheApplication();
+    }
+
+    /** The console pauses a channel in the same way. */
+    private void useAsTheApplication() throws SQLException {
+        DataSource shop = as("shop");
+        execute(shop, "INSERT INTO invoice VALUES (1); INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1);");
+        execute(shop, "INSERT INTO outbox_shard (channel, shard) VALUES ('orders', 0);");
+        new OperationsDatabase(shop, new Schema(shop, Schema.Mode.VALIDATE, TableNames.DEFAULT))
+                .as("admin")
+                .pause("orders", Intent.because("OPS-17"));
+
+        try (Connection connection = as("olga").getConnection()) {
+            assertThat(Sql.verbatim(connection).strings("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
+                    .containsExactly("orders");
+        }
+        assertThatThrownBy(() -> execute(shop, "UPDATE outbox_audit SET reason = 'forged';"))
+                .hasMessageContaining("denied");
+    }
+
+    private String outboxctl(String command) throws IOException, InterruptedException {
+        List<String> words = List.of(command.replace(" --password", "").split(" ", -1));
+        List<String> line = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Outboxctl.class.getName()));
+        line.addAll(words.subList(1, words.size()));
+        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+        builder.environment().put("OUTBOX_URL", url());
+        builder.environment().put("OUTBOX_PASSWORD", words.get(words.indexOf("--user") + 1) + "-secret");
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
+        return output;
+    }
+
+    /** The page's code block with this beginning, in any case. */
+    private static String block(String start) throws IOException {
+        return Pattern.compile("(?ms)^```\\w+\\n(.*?)^```")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(block -> block.group(1))
+                .filter(text -> text.regionMatches(true, 0, start, 0, start.length()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No block begins with " + start));
+    }
+
+    private static void execute(DataSource source, String script) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            for (String statement : script.replaceAll("--.*", "").strip().split(";", 0)) {
+                Sql.verbatim(connection).execute(statement);
+            }
+        }
+    }
+
+    /** Flyway's data source works with every driver. */
+    private DataSource as(String user) {
+        return Flyway.configure().dataSource(url(), user, user + "-secret").getDataSource();
+    }
+
+    private String url() {
+        return server.jdbcUrl().replaceFirst("\\w+$", "shop") + "?" + MySql.NO_CLIENT_CERTIFICATE;
+    }
+}

@@ -1,0 +1,66 @@
+package org.eeoutbox.jpa.dialect;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eeoutbox.jpa.jdbc.Names;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One privilege that roles.sql grants, with the default names.
+ *
+ * @param kind such as {@code SELECT}
+ * @param column {@code null} for the whole table
+ * @param optional whether only an optional feature needs it: a grant that depends on the schema version, or one to read or
+ *     insert single columns
+ */
+@NullMarked
+public record RolePrivilege(String kind, String relation, @Nullable String column, boolean optional) {
+
+    /** A grant that depends on the schema version is indented or quoted. */
+    private static final Pattern GRANT = Pattern.compile("(?m)(?<before>^| |')GRANT (?<kinds>[A-Z, ]+?)"
+            + "(?: \\((?<columns>[\\w, ]+)\\))? ON (?:SEQUENCE )?(?<relations>[\\w, ]+?) TO (?<roles>[\\w, ]+)[;']");
+
+    /** What a script grants to a role, such as {@code outbox_relay}. */
+    static List<RolePrivilege> parse(String script, String role) {
+        List<RolePrivilege> privileges = new ArrayList<>();
+        Matcher grant = GRANT.matcher(script);
+        while (grant.find()) {
+            if (!items(grant.group("roles")).contains(role)) {
+                continue;
+            }
+            boolean conditional = !grant.group("before").isEmpty();
+            String columns = grant.group("columns");
+            for (String relation : items(grant.group("relations"))) {
+                for (String kind : items(grant.group("kinds"))) {
+                    if (columns == null) {
+                        privileges.add(new RolePrivilege(kind, relation, null, conditional));
+                    } else {
+                        boolean optional = conditional || !kind.equals("UPDATE");
+                        items(columns).forEach(each -> privileges.add(new RolePrivilege(kind, relation, each, optional)));
+                    }
+                }
+            }
+        }
+        return privileges;
+    }
+
+    private static List<String> items(String list) {
+        return List.of(list.split(", *", -1));
+    }
+
+    /** The feature that needs an optional privilege. */
+    String feature() {
+        return switch (relation) {
+            case "outbox_subscription" -> "pausing a consumer";
+            case "outbox_waiting" -> "cancelling a scheduled event";
+            default -> "reprocessing";
+        };
+    }
+
+    String describe(Names names) {
+        return kind + (column == null ? "" : " (" + column + ")") + " on " + names.value(relation);
+    }
+}
