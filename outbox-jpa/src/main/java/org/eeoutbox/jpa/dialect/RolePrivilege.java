@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     insert single columns
  */
 @NullMarked
-public record RolePrivilege(String kind, String relation, @Nullable String column, boolean optional) {
+public record RolePrivilege(
+        String kind, String relation, @Nullable String column, boolean optional) {
 
     /** A grant that depends on the schema version is indented or quoted. */
     private static final Pattern GRANT = Pattern.compile("(?m)(?<before>^| |')GRANT (?<kinds>[A-Z, ]+?)"
@@ -39,7 +40,8 @@ public record RolePrivilege(String kind, String relation, @Nullable String colum
                         privileges.add(new RolePrivilege(kind, relation, null, conditional));
                     } else {
                         boolean optional = conditional || !kind.equals("UPDATE");
-                        items(columns).forEach(each -> privileges.add(new RolePrivilege(kind, relation, each, optional)));
+                        items(columns)
+                                .forEach(each -> privileges.add(new RolePrivilege(kind, relation, each, optional)));
                     }
                 }
             }

@@ -110,7 +110,13 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
 
     @Override
     public Optional<String> missingPrivileges(String role) {
-        return access().run(VIEWER, Subject.NONE, operator -> operator.run("check the privileges", session -> missingPrivileges(session, operator.schema().names(), role)));
+        return access().run(
+                        VIEWER,
+                        Subject.NONE,
+                        operator -> operator.run(
+                                "check the privileges",
+                                session -> missingPrivileges(
+                                        session, operator.schema().names(), role)));
     }
 
     private static Optional<String> missingPrivileges(Session session, Names names, String role) throws SQLException {
@@ -123,7 +129,8 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
         List<RolePrivilege> missing = audit.missingInSession(role);
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The application's database user lacks " + audit.summarize(missing) + ". " + audit.fix(role));
+                : Optional.of(
+                        "The application's database user lacks " + audit.summarize(missing) + ". " + audit.fix(role));
     }
 
     @Override

@@ -48,7 +48,9 @@ final class SchemaMigrateCommand extends BaseCommand {
                 applied.forEach(version -> out().println("Applied version " + version + "."));
                 out().println(status.text());
             }
-            if (result.before() > 0 && !applied.isEmpty() && scripts.source("roles").isPresent()) {
+            if (result.before() > 0
+                    && !applied.isEmpty()
+                    && scripts.source("roles").isPresent()) {
                 tell("If you use the database roles, run the SQL from 'outboxctl schema print --roles' again.");
             }
             return status.exitCode();
@@ -66,7 +68,10 @@ final class SchemaMigrateCommand extends BaseCommand {
                     .run(
                             // Between atomic attempts another run may finish. Otherwise the progress is this run's own.
                             sql -> new Result(
-                                    atomic ? VersionRows.read(connection, scripts).version() : found,
+                                    atomic
+                                            ? VersionRows.read(connection, scripts)
+                                                    .version()
+                                            : found,
                                     SchemaStatus.check(connection, scripts, true)),
                             this::keepWaiting);
         } catch (SQLException e) {

@@ -23,9 +23,10 @@ class LargeSequenceTest {
             Sql sql = Sql.verbatim(connection);
             run("schema migrate");
             sql.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
-            sql.execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                    + " content_type, occurred_at, sequence) VALUES ('orders', 0, '" + ID
-                    + "', 'order', '42', 'placed', 1, 'text/plain', NOW(), 1)");
+            sql.execute(
+                    "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                            + " content_type, occurred_at, sequence) VALUES ('orders', 0, '" + ID
+                            + "', 'order', '42', 'placed', 1, 'text/plain', NOW(), 1)");
 
             for (String command : List.of("find --state pending", "show " + ID, "inspect order 42", "inspect " + ID)) {
                 sql.execute("UPDATE outbox_event SET sequence = 1");
@@ -33,7 +34,9 @@ class LargeSequenceTest {
 
                 sql.execute("UPDATE outbox_event SET sequence = 1000000000000001");
                 assertThat(run(command)).contains("1000000000000001").containsOnlyOnce("outbox.aggregate.retention");
-                assertThat(run(command + " --output json")).contains("1000000000000001").doesNotContain("10^15");
+                assertThat(run(command + " --output json"))
+                        .contains("1000000000000001")
+                        .doesNotContain("10^15");
             }
         }
     }

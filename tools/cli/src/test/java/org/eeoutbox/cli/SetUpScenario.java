@@ -85,8 +85,9 @@ record SetUpScenario(Map<String, String> environment, Connection owner) {
         assertThat(findings(prefix, "privileges", asNode).lines())
                 .hasSize(is("postgresql") ? 3 : 2) // PostgreSQL also shows what the operator's role lacks.
                 .allMatch(finding -> finding.startsWith("advice"))
-                .anyMatch(finding -> finding.matches(
-                        ".*INSERT on late_consumer.*UPDATE on late_subscription, needed for reprocessing and pausing.*"))
+                .anyMatch(
+                        finding -> finding.matches(
+                                ".*INSERT on late_consumer.*UPDATE on late_subscription, needed for reprocessing and pausing.*"))
                 .anyMatch(finding -> finding.matches(".*console.*grant this user the role late_operator.*"));
         assertThat(run(prefix, "doctor" + asNode).exitCode()).isZero();
         if (is("postgresql")) {
@@ -96,7 +97,8 @@ record SetUpScenario(Map<String, String> environment, Connection owner) {
 
         execute(run(prefix, "schema print --roles").out());
         assertThat(findings(prefix, "privileges", asNode)).hasLineCount(1).contains("late_operator");
-        assertThat(findings(prefix, "privileges", " --user " + NODE + " --role application")).isEmpty();
+        assertThat(findings(prefix, "privileges", " --user " + NODE + " --role application"))
+                .isEmpty();
         execute("GRANT late_operator TO node_role");
         assertThat(findings(prefix, "privileges", asNode)).isEmpty();
         assertThat(findings(prefix, "privileges", "")).isEmpty();
@@ -149,7 +151,11 @@ record SetUpScenario(Map<String, String> environment, Connection owner) {
     }
 
     private String findings(String prefix, String check, String options) {
-        return run(prefix, "doctor --output json" + options).json().getJsonArray("findings").getValuesAs(JsonObject.class).stream()
+        return run(prefix, "doctor --output json" + options)
+                .json()
+                .getJsonArray("findings")
+                .getValuesAs(JsonObject.class)
+                .stream()
                 .filter(finding -> finding.getString("check").equals(check))
                 .map(finding -> finding.getString("severity") + " " + finding.getString("problem") + " "
                         + finding.getString("fix"))

@@ -112,7 +112,9 @@ final class Pages implements Frontend {
 
     private void warnOfPrivileges(Route page, Backend store, Parameters in) {
         if (exchange.isOperator()) {
-            html.put("missingPrivileges", privileges.on(page, storeName(in), store).orElse(null));
+            html.put(
+                    "missingPrivileges",
+                    privileges.on(page, storeName(in), store).orElse(null));
         }
     }
 

@@ -14,8 +14,9 @@ class LargeSequencePagesTest extends EmbeddedConsole {
 
         TABLES.sql("UPDATE outbox_quarantine SET sequence = 1000000000000001");
 
-        assertThat(pages).allSatisfy(page -> assertThat(VIEWER.get(page).text())
-                .contains("1000000000000001")
-                .containsOnlyOnce("outbox.aggregate.retention"));
+        assertThat(pages)
+                .allSatisfy(page -> assertThat(VIEWER.get(page).text())
+                        .contains("1000000000000001")
+                        .containsOnlyOnce("outbox.aggregate.retention"));
     }
 }

@@ -80,7 +80,8 @@ class PrivilegeNoticeIT {
         OperationsDatabase database =
                 new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, TableNames.DEFAULT));
         ConsoleServlet servlet = new ConsoleServlet();
-        servlet.backend = new Backend(database.as("operator"), database.inspectAs("operator"), Map::of, List.of(), false);
+        servlet.backend =
+                new Backend(database.as("operator"), database.inspectAs("operator"), Map::of, List.of(), false);
         servlet.privileges = new PrivilegeNotices(nanos::get);
         tomcat.setSilent(true);
         tomcat.setBaseDir("target/tomcat");

@@ -1,5 +1,13 @@
 package org.eeoutbox.examples.migrations;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 
@@ -22,12 +30,33 @@ public final class OutboxFlyway {
                 .locations("classpath:META-INF/outbox/ddl/" + database)
                 .failOnMissingLocations(true)
                 .sqlMigrationPrefix("v")
-                // Runs roles.sql after the versions, and again when a release changes it. Remove this if you use no roles.
-                .repeatableSqlMigrationPrefix("roles")
                 .table("flyway_outbox_history")
                 .baselineOnMigrate(true)
                 .baselineVersion(Integer.toString(baseline))
                 .load()
                 .migrate();
+        // Remove this if you use no roles. H2 has none.
+        if (!database.equals("h2")) {
+            grantRoles(dataSource, database);
+        }
+    }
+
+    /** Flyway does not pick up a script with this name. It can be repeated, and a new version's tables need it again. */
+    private static void grantRoles(DataSource dataSource, String database) {
+        String path = "/META-INF/outbox/ddl/" + database + "/roles.sql";
+        try (InputStream in = requireNonNull(OutboxFlyway.class.getResourceAsStream(path), path);
+                Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(true);
+            String script = new String(in.readAllBytes(), UTF_8)
+                    .replaceAll("(?m)^--.*", "")
+                    .strip();
+            // PostgreSQL's script has semicolons within statements, and the other drivers take one statement at a time.
+            for (String sql : database.equals("postgresql") ? new String[] {script} : script.split(";", 0)) {
+                statement.execute(sql);
+            }
+        } catch (IOException | SQLException e) {
+            throw new IllegalStateException("Cannot run " + path, e);
+        }
     }
 }

@@ -68,14 +68,17 @@ record ProductionPath(DatabaseServer server) {
     /** The console pauses a channel in the same way. */
     private void useAsTheApplication() throws SQLException {
         DataSource shop = as("shop");
-        execute(shop, "INSERT INTO invoice VALUES (1); INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1);");
+        execute(
+                shop,
+                "INSERT INTO invoice VALUES (1); INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1);");
         execute(shop, "INSERT INTO outbox_shard (channel, shard) VALUES ('orders', 0);");
         new OperationsDatabase(shop, new Schema(shop, Schema.Mode.VALIDATE, TableNames.DEFAULT))
                 .as("admin")
                 .pause("orders", Intent.because("OPS-17"));
 
         try (Connection connection = as("olga").getConnection()) {
-            assertThat(Sql.verbatim(connection).strings("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
+            assertThat(Sql.verbatim(connection)
+                            .strings("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
                     .containsExactly("orders");
         }
         assertThatThrownBy(() -> execute(shop, "UPDATE outbox_audit SET reason = 'forged';"))
