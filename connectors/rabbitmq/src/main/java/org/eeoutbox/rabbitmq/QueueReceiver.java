@@ -56,6 +56,7 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
     }
 
     private final Source source;
+    private final ExchangeMarker marker;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
     private volatile @Nullable Session current;
 
@@ -65,13 +66,16 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
 
     QueueReceiver(Source source) {
         this.source = source;
+        this.marker = new ExchangeMarker(source.channel(), source.queue());
     }
 
     @Override
     public Client open(ReceiveLoop<ReceivedMessage> loop) throws IOException, TimeoutException {
         BrokerConnection connection = source.connections().open();
         try {
+            awaitsBinding |= marker.reportIfDeleted(connection);
             source.queue().declare(connection);
+            marker.place(connection);
             Session session = new Session(connection, loop);
             current = session;
             session.subscribe();
@@ -229,7 +233,9 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
         /** Deleting an exchange deletes its bindings, and the broker does not tell the queue's consumers. */
         private void rebind() {
             try {
+                awaitsBinding |= marker.reportIfDeleted(connection);
                 source.queue().bind(connection);
+                marker.place(connection);
                 reportReceiving();
             } catch (IOException e) {
                 String cause = "Cannot bind the queue '" + source.queue().name() + "': " + Replies.describe(e);

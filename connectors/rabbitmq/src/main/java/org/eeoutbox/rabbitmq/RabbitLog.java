@@ -21,6 +21,18 @@ enum RabbitLog implements LogMessage {
                     + " default 20. Fix the failing consumer, or raise the limit."),
     UNBOUND(516, Level.WARNING, "Channel '%s' may be missing new events, and keeps trying. %s"),
     BOUND(517, Level.INFO, "Channel '%s' has bound its queue '%s' again."),
+    BINDING_LOST(
+            518,
+            Level.WARNING,
+            "Channel '%s' found the binding of its queue '%s' missing, because the exchange '%s' was deleted or replaced"
+                    + " within the last %s. Messages may have been dropped. Replay the events that were published from then"
+                    + " until the queue is bound again (OUTBOX-517)."),
+    NO_MARKER(
+            519,
+            Level.INFO,
+            "Channel '%s' restores its binding without a warning if the exchange '%s' is replaced, because it cannot create"
+                    + " and bind the marker exchange '%s': %s. That needs the permissions to configure and read the marker,"
+                    + " and to write to the exchange."),
     NO_DELIVERY_LIMIT(
             532,
             Level.WARNING,

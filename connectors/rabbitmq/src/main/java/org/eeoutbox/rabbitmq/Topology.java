@@ -23,7 +23,7 @@ interface Topology {
         void send(Channel channel) throws IOException;
     }
 
-    private static void run(BrokerConnection connection, Request request) throws IOException {
+    static void run(BrokerConnection connection, Request request) throws IOException {
         Channel channel = connection.openChannel();
         request.send(channel);
         channel.abort();

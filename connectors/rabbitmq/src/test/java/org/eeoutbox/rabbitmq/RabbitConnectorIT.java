@@ -1,6 +1,7 @@
 package org.eeoutbox.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
@@ -346,6 +347,72 @@ class RabbitConnectorIT {
         assertThat(number(in.get())).isZero();
         awaitState("rebound", State.RECEIVING);
         awaitLog(log, "OUTBOX-516", "OUTBOX-517");
+    }
+
+    @Test
+    void aDeletedExchangeIsReportedEvenIfItIsReplacedAtOnce() throws Exception {
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        Supplier<Message<?>> in = subscribe(wiring.incoming("replaced", "queue.name=billing"));
+        awaitLog(log, "OUTBOX-513");
+
+        replaceExchange("replaced");
+        awaitLog(log, "OUTBOX-517");
+        assertThat(log)
+                .filteredOn(line -> line.startsWith("OUTBOX-518"))
+                .singleElement()
+                .asString()
+                .contains("queue 'billing' missing", "exchange 'replaced'", "may have been dropped");
+        admin.run(channel -> {
+            channel.basicPublish("billing.bound-to.replaced", "", null, new byte[] {1});
+            channel.basicPublish("replaced", "any", null, new byte[] {2});
+        });
+        assertThat(number(in.get())).as("the marker routes nothing").isEqualTo(2);
+
+        // The marker is back, and a new connection checks it too. Deleting the queue forces one.
+        log.clear();
+        replaceExchange("replaced");
+        admin.run(channel -> channel.queueDelete("billing"));
+        await().atMost(TIMEOUT).until(() -> log.stream().anyMatch(line -> line.startsWith("OUTBOX-518")));
+    }
+
+    @Test
+    void anExchangeThatStaysIsNotReportedAsReplaced() throws Exception {
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+        subscribe(wiring.incoming("stays"));
+        awaitLog(log, "OUTBOX-513");
+
+        admin.run(channel -> channel.queueDelete("stays"));
+
+        awaitLog(log, "OUTBOX-512", "OUTBOX-513");
+        assertThat(log).noneMatch(line -> line.matches("OUTBOX-51[6-9].*"));
+    }
+
+    @Test
+    void aConsumerWhoMayNotWriteToTheExchangeWorksWithoutTheMarker() throws Exception {
+        admin.run(channel -> channel.exchangeDeclare("guarded", "topic", true));
+        broker.control("add_user", "reader", RabbitMqBroker.PASSWORD);
+        broker.control("set_permissions", "reader", "^audit", "^audit", "^audit|^guarded$");
+        Queue<String> log = new LinkedBlockingDeque<>();
+        logger.setFilter(entry -> log.add(entry.getMessage()));
+
+        Supplier<Message<?>> in = subscribe(wiring.incoming("guarded", "queue.name=audit", "username=reader"));
+
+        awaitLog(log, "OUTBOX-519", "OUTBOX-513");
+        assertThat(log.peek()).contains("ACCESS_REFUSED");
+        admin.run(channel -> channel.basicPublish("guarded", "any", null, new byte[] {3}));
+        assertThat(number(in.get())).isEqualTo(3);
+        assertThatThrownBy(() -> admin.run(channel -> channel.exchangeDeclarePassive("audit.bound-to.guarded")))
+                .rootCause()
+                .hasMessageContaining("NOT_FOUND");
+    }
+
+    private void replaceExchange(String name) throws Exception {
+        admin.run(channel -> {
+            channel.exchangeDelete(name);
+            channel.exchangeDeclare(name, "topic", true);
+        });
     }
 
     @Test
