@@ -146,13 +146,31 @@ final class Browser implements AutoCloseable {
         Object violations = driver.executeScript("""
                 return axe.run().then(result => result.violations.map(found => found.id + ': ' + found.nodes[0].html))
                 """);
-        Files.write(
-                Files.createDirectories(Path.of("target/screenshots")).resolve(name + "-" + scheme + ".png"),
-                driver.getScreenshotAs(OutputType.BYTES));
+        save(name + "-" + scheme);
         assertThat((List<?>) violations).as("axe on %s, %s", name, scheme).isEmpty();
         assertThat(holds("document.documentElement.scrollWidth <= innerWidth"))
                 .as("%s fits %s px", name, width)
                 .isTrue();
+    }
+
+    /** Checks that nothing needs sideways scrolling at 390 pixels, not even within a table, and saves a screenshot. */
+    void checkOnAPhone(String name) throws IOException {
+        resize(390, 780);
+        resize(390, ((Number) driver.executeScript("return document.documentElement.scrollHeight")).intValue());
+        // The charts adapt at the next frame.
+        driver.executeScript("return new Promise(resolve => requestAnimationFrame(() => resolve()))");
+        save(name + "-phone");
+        assertThat(strings("""
+                        [...document.querySelectorAll('body :is(a, button, input, select, textarea, th, td, dd, pre, p)')]
+                          .filter(element => element.getBoundingClientRect().right > innerWidth)
+                          .map(element => element.innerText || element.name)
+                        """)).as("What is off the screen on %s", name).isEmpty();
+    }
+
+    private void save(String name) throws IOException {
+        Files.write(
+                Files.createDirectories(Path.of("target/screenshots")).resolve(name + ".png"),
+                driver.getScreenshotAs(OutputType.BYTES));
     }
 
     void resize(int width, int height) {
