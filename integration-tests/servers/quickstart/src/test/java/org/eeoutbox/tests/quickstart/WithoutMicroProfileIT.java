@@ -62,6 +62,20 @@ class WithoutMicroProfileIT {
     }
 
     @Test
+    void aWarThatBundlesOnlyTheApiIsRefusedToo() throws Exception {
+        War war = War.copy(GettingStarted.LOCAL_WAR, directory);
+        try (Stream<Path> jars = Files.list(project.resolve("target/dependency"))) {
+            war.withLibrary(jars.filter(jar -> jar.getFileName().toString().startsWith("microprofile-config-api"))
+                    .findFirst()
+                    .orElseThrow());
+        }
+        try (AppServer server = wildFly()) {
+            assertThat(server.tryDeploy(war.path())).isFalse();
+            assertThat(server.logText()).containsPattern("OUTBOX-175 .*smallrye-config-core.*no implementation");
+        }
+    }
+
+    @Test
     void itDeliversLocally() throws Exception {
         try (AppServer server = wildFly()) {
             assertDelivers(server, quickstart());
