@@ -172,6 +172,20 @@ abstract class ErasureContract extends FairnessContract {
                 .containsExactlyInAnyOrder("other Complaint by [erased]", "[erased] ticket 7");
     }
 
+    /** H2 folds case in the JVM's default locale. */
+    @Test
+    void aMentionInCapitalsIsRedactedInATurkishLocale() throws SQLException {
+        tables.quarantined(Event.of("other", 1), "kind", "No account for MIKE");
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.forLanguageTag("tr-TR"));
+        try {
+            eraser.erase(new AggregateKey("orders", "order", "mike"), false, WHY);
+        } finally {
+            Locale.setDefault(before);
+        }
+        assertThat(tables.rows("SELECT error FROM outbox_quarantine")).containsExactly("No account for [erased]");
+    }
+
     @Test
     void mentionsAreRedactedEvenIfTheAggregateHasNoRowsLeft() throws SQLException {
         for (int i = 0; i < 101; i++) {

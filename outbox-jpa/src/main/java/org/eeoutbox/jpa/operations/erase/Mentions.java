@@ -140,8 +140,10 @@ final class Mentions {
                 .splitAsStream(plainId)
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
+        // In a Turkish locale, "i" is not the lower case of "I".
+        String pattern = "%" + word.replaceAll("[iI]", "_") + "%";
         List<Fragment> anyColumn = source.columns().stream()
-                .map(column -> Fragment.of("LOWER(" + column + ") LIKE LOWER(?)", "%" + word + "%"))
+                .map(column -> Fragment.of("LOWER(" + column + ") LIKE LOWER(?)", pattern))
                 .toList();
         Fragment query = Fragment.of("SELECT id, aggregateid AS about, " + String.join(", ", source.columns())
                         + " FROM " + source.table())
