@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.consumer;
 
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Finds the reflected methods that are one method to a bean's caller: its implementation, what that overrides or implements,
  * and the compiler's bridges. CDI lists most of them side by side, and each container intercepts another one.
+ *
+ * @param beanClass the class whose methods are searched
  */
 @NullMarked
-record Overrides(Class<?> beanClass) {
+public record Overrides(Class<?> beanClass) {
 
     /** A subtype has more supertypes than each of those. */
     private static final Comparator<Method> NEAREST_FIRST = Comparator.comparing(Method::isBridge)
@@ -25,8 +28,13 @@ record Overrides(Class<?> beanClass) {
             .thenComparing(
                     each -> -EventClasses.hierarchy(each.getDeclaringClass()).size());
 
-    /** The given method's declarations: the implementation first, and bridges last. */
-    List<Method> of(Method any) {
+    /**
+     * Lists a method's declarations.
+     *
+     * @param any one of them, or a bridge
+     * @return the implementation first, and bridges last
+     */
+    public List<Method> of(Method any) {
         List<Method> namesakes = EventClasses.hierarchy(beanClass).stream()
                 .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(each -> each.getName().equals(any.getName()) && mayOverride(each, any))
@@ -69,12 +77,19 @@ record Overrides(Class<?> beanClass) {
 
     private List<Class<?>> parameters(Method method) {
         return Stream.of(method.getParameters())
-                .<Class<?>>map(each -> {
-                    Type type = resolve(each.getParameterizedType());
-                    Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-                    return raw instanceof Class<?> plain ? plain : each.getType();
-                })
+                .<Class<?>>map(each -> erasure(each.getParameterizedType()))
                 .toList();
+    }
+
+    private Class<?> erasure(Type declared) {
+        Type type = resolve(declared);
+        if (type instanceof TypeVariable<?> variable) {
+            return erasure(variable.getBounds()[0]);
+        }
+        if (type instanceof GenericArrayType array) {
+            return erasure(array.getGenericComponentType()).arrayType();
+        }
+        return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }
 
     private static boolean sameErasure(Method one, Method other) {

@@ -125,7 +125,7 @@ public final class Container implements AutoCloseable {
                 .property(ConfigurationKey.CONCURRENT_DEPLOYMENT.get(), false)
                 .property(ConfigurationKey.PRELOADER_THREAD_POOL_SIZE.get(), 0)
                 .addBeanClass(Demarcation.class)
-                .addExtension(new ServerBeans());
+                .addExtensions(new ServerBeans(), new SessionBeanViews(), new StartupCode());
         deployment.beans().forEach(builder::addBeanClass);
         ServiceLoader.load(Extension.class).stream()
                 .filter(extension ->

@@ -81,9 +81,10 @@ class SessionBeans implements Extension {
                     && Arrays.stream(type.getDeclaredMethods())
                             .noneMatch(method -> method.isAnnotationPresent(PostConstruct.class)
                                     && attribute(method) == Transactional.TxType.NOT_SUPPORTED)) {
-                beans.select(Demarcation.class).get().run(create);
+                StartupCode.run(
+                        type, () -> beans.select(Demarcation.class).get().run(create));
             } else {
-                create.run();
+                StartupCode.run(type, create);
             }
         }
     }
