@@ -28,6 +28,8 @@ public enum Setting {
     PAYLOAD_STRICT("outbox.payload.strict", "false"),
     /** The keys that encrypt payloads. */
     PAYLOAD_KEYS(AesGcmProtector.KEYS_KEY, ""),
+    /** Whether one sensitive subclass of a sealed type has the others encrypted too. */
+    PAYLOAD_ENCRYPT_SIBLINGS("outbox.payload.encrypt-siblings", "true"),
     /** Whether a messaging key without effect fails the deployment. */
     MESSAGING_STRICT("outbox.messaging.strict", "false"),
 

@@ -64,7 +64,12 @@ public class CaptureBeans {
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
                 new ConfigReader(config).get(Setting.PAYLOAD_STRICT).flag(),
-                new MarkedContent(Sensitive.class, Payloads.sensitiveClasses(config, loader)));
+                new MarkedContent(
+                        Sensitive.class,
+                        Payloads.sensitiveClasses(config, loader),
+                        new ConfigReader(config)
+                                .get(Setting.PAYLOAD_ENCRYPT_SIBLINGS)
+                                .flag()));
         return new Payloads(protection, PayloadFormats.load(loader), config);
     }
 
@@ -174,7 +179,7 @@ public class CaptureBeans {
 
     /** Sensitive content that nothing protects fails the start. */
     void start(@Observes Startup startup, OutboxExtension extension, Payloads payloads) {
-        MarkedContent entities = new MarkedContent(Entity.class);
+        MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
         extension.types().forEach(type -> {
             payloads.check(type);
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));

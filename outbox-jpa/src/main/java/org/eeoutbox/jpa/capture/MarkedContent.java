@@ -21,6 +21,7 @@ final class MarkedContent {
 
     private final Class<? extends Annotation> mark;
     private final Set<String> classes;
+    private final boolean siblings;
     private final Map<Class<?>, Optional<String>> known = new ConcurrentHashMap<>();
 
     MarkedContent(Class<? extends Annotation> mark) {
@@ -29,6 +30,12 @@ final class MarkedContent {
 
     /** The named classes count as marked. */
     MarkedContent(Class<? extends Annotation> mark, Set<String> classes) {
+        this(mark, classes, true);
+    }
+
+    /** With {@code siblings}, a class also has the content of the other subclasses of its sealed supertypes. */
+    MarkedContent(Class<? extends Annotation> mark, Set<String> classes, boolean siblings) {
+        this.siblings = siblings;
         this.mark = mark;
         this.classes = classes;
     }
@@ -48,7 +55,7 @@ final class MarkedContent {
             return null;
         }
         if (type instanceof Class<?> plain) {
-            return plain.isArray() ? search(plain.getComponentType(), seen) : searchClass(plain, seen);
+            return plain.isArray() ? search(plain.getComponentType(), seen) : searchClass(plain, true, seen);
         }
         if (type instanceof ParameterizedType generic) {
             String found = search(generic.getRawType(), seen);
@@ -73,7 +80,7 @@ final class MarkedContent {
         return null;
     }
 
-    private String searchClass(Class<?> type, Set<Type> seen) {
+    private String searchClass(Class<?> type, boolean subclasses, Set<Type> seen) {
         if (type.isPrimitive() || type.getName().startsWith("java.")) {
             return null;
         }
@@ -81,14 +88,14 @@ final class MarkedContent {
             return type.getName();
         }
         try {
-            return searchMembers(type, seen);
+            return searchMembers(type, subclasses, seen);
         } catch (LinkageError | TypeNotPresentException e) {
             // A library's class with members of classes that are not there: nobody here has marked those.
             return null;
         }
     }
 
-    private String searchMembers(Class<?> type, Set<Type> seen) {
+    private String searchMembers(Class<?> type, boolean subclasses, Set<Type> seen) {
         for (Method method : type.getDeclaredMethods()) {
             String found = isMarked(method)
                     ? type.getName() + "." + method.getName()
@@ -107,11 +114,27 @@ final class MarkedContent {
                 return found;
             }
         }
-        String inherited = search(type.getGenericSuperclass(), seen);
-        if (inherited == null) {
-            inherited = searchAll(type.getGenericInterfaces(), seen);
+        String inherited = searchSupertype(type.getGenericSuperclass(), seen);
+        for (Type parent : type.getGenericInterfaces()) {
+            if (inherited == null) {
+                inherited = searchSupertype(parent, seen);
+            }
         }
-        return inherited == null && type.isSealed() ? searchAll(type.getPermittedSubclasses(), seen) : inherited;
+        return inherited == null && subclasses && type.isSealed()
+                ? searchAll(type.getPermittedSubclasses(), seen)
+                : inherited;
+    }
+
+    /** Without siblings the supertype does not count as seen, because a property may still declare it. */
+    private String searchSupertype(Type type, Set<Type> seen) {
+        if (siblings || type == null) {
+            return search(type, seen);
+        }
+        if (type instanceof ParameterizedType generic) {
+            String found = searchSupertype(generic.getRawType(), seen);
+            return found != null ? found : searchAll(generic.getActualTypeArguments(), seen);
+        }
+        return searchClass((Class<?>) type, false, seen);
     }
 
     /** A serialiser may write what it returns, whether there is a field for it or not. */

@@ -45,6 +45,7 @@ class ConfigurationPageTest {
             "outbox.relay",
             "outbox.messaging.strict",
             "outbox.payload.strict",
+            "outbox.payload.encrypt-siblings",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.<consumer>.order",
             "outbox.external.publication");

@@ -1,0 +1,17 @@
+package org.eeoutbox.it.classes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
+import org.junit.jupiter.api.Test;
+
+@OutboxTest(beans = SealedAccounts.Account.class, config = SealedAccounts.KEYS)
+class EncryptedSiblingTest extends SealedAccounts {
+
+    @Test
+    void theSiblingIsEncryptedByDefault(TestOutbox outbox) {
+        assertThat(contentTypes(outbox)).containsExactly(AesGcmProtector.CONTENT_TYPE, AesGcmProtector.CONTENT_TYPE);
+    }
+}
