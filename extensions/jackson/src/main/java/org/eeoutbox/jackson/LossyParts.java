@@ -54,11 +54,14 @@ final class LossyParts {
             InetAddress.class, HOST,
             InetSocketAddress.class, HOST);
 
-    /** What a typed consumer cannot restore. */
+    /** What a typed consumer cannot restore, or what is published by mistake. */
     final List<String> warnings = new ArrayList<>();
 
     /** What is missing from the payload. */
     final List<String> omissions = new ArrayList<>();
+
+    /** Apart from the warnings during the search, since it does not keep a consumer from reading the class. */
+    private final List<String> exposed = new ArrayList<>();
 
     private final ObjectMapper mapper;
     private final Set<Class<?>> beans = new HashSet<>();
@@ -73,6 +76,7 @@ final class LossyParts {
         if (!Modifier.isAbstract(eventClass.getModifiers())) {
             search.visit(mapper.constructType(eventClass), eventClass.getName());
         }
+        search.warnings.addAll(search.exposed);
         return search;
     }
 
@@ -83,6 +87,7 @@ final class LossyParts {
                 visit(type.getContentType(), origin);
             } else if (isBean(type) && beans.add(type.getRawClass())) {
                 OmittedFields.of(type, mapper.getSerializationConfig()).ifPresent(omissions::add);
+                exposed.addAll(ExposedFields.of(type, mapper.getSerializationConfig()));
                 visitProperties(type);
                 visitSubtypes(type, origin);
             }

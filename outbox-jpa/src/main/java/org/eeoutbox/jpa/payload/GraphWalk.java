@@ -34,8 +34,12 @@ final class GraphWalk {
     final Set<Class<?>> classes = new LinkedHashSet<>();
     final Set<String> problems = new LinkedHashSet<>();
 
-    /** What is written completely, but would reach a typed consumer changed. */
+    /** What is written completely, but not as it was meant, or would reach a typed consumer changed. */
     final Set<String> readProblems = new LinkedHashSet<>();
+
+    /** Describes a Hibernate proxy that JSON-B would write as a bean. */
+    @Nullable
+    String proxy;
 
     private final Object event;
     private final DeclaredTypes declaredTypes;
@@ -87,6 +91,11 @@ final class GraphWalk {
                     + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
         }
         problems.addAll(shape.problems);
+        readProblems.addAll(shape.warnings);
+        if (shape.hibernateProxy) {
+            proxy = (declared == null ? "it" : declared.origin()) + " holds a Hibernate proxy of the entity "
+                    + value.getClass().getSuperclass().getName();
+        }
         if (declared != null) {
             declaredTypes.problem(declared, value.getClass()).ifPresent(readProblems::add);
         }

@@ -13,7 +13,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.spi.EventClasses;
@@ -54,12 +53,14 @@ final class JohnzonRules {
 
     /** The first such record among the declared parts of a type. */
     static Optional<Class<?>> lostRecordIn(Type type) {
-        return parts(type).stream().filter(JohnzonRules::losesComponents).findFirst();
+        return ReadPlan.partsOf(type).stream()
+                .filter(JohnzonRules::losesComponents)
+                .findFirst();
     }
 
     /** Whether a declared part has one of Johnzon's own annotations. Yasson would publish what {@code @JohnzonIgnore} hides. */
     static boolean needsJohnzon(Type type) {
-        return parts(type).stream()
+        return ReadPlan.partsOf(type).stream()
                 .flatMap(part -> EventClasses.hierarchy(part).stream())
                 .filter(owner -> !Shape.isLibrary(owner))
                 .flatMap(JohnzonRules::withMembers)
@@ -71,15 +72,6 @@ final class JohnzonRules {
         return Stream.concat(
                 Stream.of(owner),
                 Stream.concat(Stream.of(owner.getDeclaredFields()), Stream.of(owner.getDeclaredMethods())));
-    }
-
-    private static Set<Class<?>> parts(Type type) {
-        try {
-            return new ReadPlan(type).parts.keySet();
-        } catch (TypeNotPresentException | LinkageError e) {
-            // A part names an absent optional dependency. Its records are still noticed while they are written.
-            return Set.of();
-        }
     }
 
     /** Adds the fields that a class's {@code @JsonbVisibility} shows. Johnzon lets a configured strategy override that annotation. */

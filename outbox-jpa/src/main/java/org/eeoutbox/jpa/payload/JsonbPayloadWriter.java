@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbConfig;
+import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Field;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.JsonProviders;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class JsonbPayloadWriter {
 
     private final boolean johnzon;
-    private final Jsonb standard;
-    private final @Nullable Jsonb yasson;
+    private final Function<Object, String> standard;
+    private final @Nullable YassonWriter yasson;
     private final Map<Class<?>, Optional<Class<?>>> lostRecords = new ConcurrentHashMap<>();
     private final Map<Class<?>, Boolean> annotated = new ConcurrentHashMap<>();
     private final PayloadInspector inspector = new PayloadInspector(true, false);
@@ -32,15 +34,16 @@ public final class JsonbPayloadWriter {
     public JsonbPayloadWriter(PropertyVisibilityStrategy visibility) {
         JsonbProvider provider = JsonbProvider.provider();
         johnzon = JsonProviders.isJohnzon(provider.getClass());
-        standard = provider.create()
-                .withConfig(config(
-                        johnzon ? new RecordGuard(new JohnzonRules.WithAnnotatedFields(visibility)) : visibility))
-                .build();
+        if (johnzon) {
+            Jsonb guarded = provider.create()
+                    .withConfig(config(new RecordGuard(new JohnzonRules.WithAnnotatedFields(visibility))))
+                    .build();
+            standard = guarded::toJson;
+        } else {
+            standard = new YassonWriter(provider.create(), config(visibility))::write;
+        }
         yasson = JsonProviders.yassonInsteadOf(provider)
-                .map(found -> found.create()
-                        .withProvider(JsonProviders.jsonp())
-                        .withConfig(config(visibility))
-                        .build())
+                .map(found -> new YassonWriter(found.create().withProvider(JsonProviders.jsonp()), config(visibility)))
                 .orElse(null);
     }
 
@@ -51,24 +54,33 @@ public final class JsonbPayloadWriter {
     /**
      * Writes one event.
      *
-     * @throws OutboxPayloadException if Johnzon would lose data, and Yasson cannot take its place
+     * @throws OutboxPayloadException if Johnzon would lose data, and Yasson cannot take its place, or if JSON-B
+     *     fails for a known reason
      */
     public String write(Object event) {
+        try {
+            return toJson(event);
+        } catch (JsonbException e) {
+            throw WriteFailures.explain(event, e, inspector);
+        }
+    }
+
+    private String toJson(Object event) {
         if (!johnzon) {
-            return standard.toJson(event);
+            return standard.apply(event);
         }
         Class<?> type = event.getClass();
         // By the declared types, so that a class's format does not depend on whether its record is null.
         if (yasson != null
                 && lostRecords.computeIfAbsent(type, JohnzonRules::lostRecordIn).isPresent()
                 && !needsJohnzon(event)) {
-            return yasson.toJson(event);
+            return yasson.write(event);
         }
         try {
-            return standard.toJson(event);
+            return standard.apply(event);
         } catch (RuntimeException e) {
             if (yasson != null && !needsJohnzon(event)) {
-                return yasson.toJson(event);
+                return yasson.write(event);
             }
             Optional<LostRecord> lost = Causes.of(e)
                     .filter(LostRecord.class::isInstance)

@@ -137,7 +137,7 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
     }
 
     /** As in JavaBeans, {@code getURL} gives {@code URL}. */
-    private static String beanName(Method accessor) {
+    static String beanName(Method accessor) {
         String name = accessor.getName().replaceFirst("get|is|set", "");
         return name.matches("|\\p{Lu}{2}.*") ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }

@@ -43,6 +43,9 @@ public final class PayloadInspector {
         plan.zoneKeys.forEach(origin -> findings.warnings().add(ReadProblems.ofZoneKeys(origin)));
         plan.parts.forEach((part, origin) -> {
             Shape shape = shape(part);
+            if (!Modifier.isAbstract(part.getModifiers())) {
+                findings.warnings().addAll(shape.warnings);
+            }
             // A subclass may add the getters that an abstract class lacks.
             boolean incomplete =
                     !shape.problems.isEmpty() && (Shape.isLibrary(part) || !Modifier.isAbstract(part.getModifiers()));

@@ -11,8 +11,11 @@ import jakarta.json.bind.serializer.JsonbDeserializer;
 import jakarta.json.bind.spi.JsonbProvider;
 import jakarta.json.stream.JsonParser;
 import java.lang.reflect.Type;
+import java.time.DateTimeException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
@@ -54,6 +57,11 @@ final class ProviderReader {
         } catch (RuntimeException e) {
             // The failure names the property only in a message that also quotes the value.
             new MismatchSearch(plain).walk(json, type);
+            if (Causes.of(e).anyMatch(DateTimeException.class::isInstance)) {
+                DatePatterns.incomplete(plan(type).parts.keySet()).ifPresent(problem -> {
+                    throw new FormatMismatchException(problem);
+                });
+            }
             throw e;
         }
         ReadPlan plan = plan(type);

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.ValueMismatchException;
@@ -40,11 +41,12 @@ final class ReadBack {
         Object copy;
         try {
             copy = serializer.deserialize(payload, event.getClass());
-        } catch (LostStateException | ValueMismatchException e) {
+        } catch (LostStateException | ValueMismatchException | FormatMismatchException e) {
             return List.of("A typed consumer cannot read the first payload of " + name + ". " + e.getMessage());
         } catch (RuntimeException e) {
             return List.of("A typed consumer cannot read the first payload of " + name + ": reading it back threw a "
-                    + rootCause(e).getClass().getName() + ". Check that its creators accept what is written.");
+                    + rootCause(e).getClass().getName()
+                    + ". Check that its formats, adapters, constructors and setters accept what is written.");
         }
         ReadBack comparison = new ReadBack();
         if (event instanceof Collection<?> || event instanceof Map<?, ?> || event instanceof Enum<?> || copy == null) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TimeZone;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ final class ReadPlan {
     /** The properties with time zones as map keys, which JSON-B writes by their {@code toString()}. */
     final List<String> zoneKeys = new ArrayList<>();
 
+    /** The declared types, each with its property, in which a wildcard stands for the type of a whole member. */
+    final List<String> wildcards = new ArrayList<>();
+
     /** The properties that can hold an int or a long, for {@link TruncationSearch#isNeeded}. */
     final Map<String, Integer> safeDigits = new HashMap<>();
 
@@ -45,6 +49,15 @@ final class ReadPlan {
 
     ReadPlan(Type type) {
         visit(type, type.getTypeName());
+    }
+
+    /** The {@link #parts} of a type; none if one of them names an absent optional dependency. */
+    static Set<Class<?>> partsOf(Type type) {
+        try {
+            return new ReadPlan(type).parts.keySet();
+        } catch (TypeNotPresentException | LinkageError e) {
+            return Set.of();
+        }
     }
 
     /** The origin is null for the bound of a type variable, and for what the application's own serializer writes. */
@@ -59,6 +72,9 @@ final class ReadPlan {
                     && Map.class.isAssignableFrom(raw)
                     && generic.getActualTypeArguments()[0].equals(TimeZone.class)) {
                 zoneKeys.add(origin);
+            }
+            if (origin != null && hasWildcardMember(generic)) {
+                wildcards.add(generic.getTypeName() + " in " + origin);
             }
             Stream.of(generic.getActualTypeArguments()).forEach(argument -> visit(argument, origin));
         } else if (type instanceof WildcardType wildcard) {
@@ -78,6 +94,17 @@ final class ReadPlan {
                 }
             }
         }
+    }
+
+    private static boolean hasWildcardMember(ParameterizedType type) {
+        Class<?> raw = (Class<?>) type.getRawType();
+        Type[] arguments = type.getActualTypeArguments();
+        return !Shape.isLibrary(raw)
+                && IntStream.range(0, arguments.length)
+                        .filter(index -> arguments[index] instanceof WildcardType)
+                        .mapToObj(index -> raw.getTypeParameters()[index])
+                        .anyMatch(variable -> Stream.of(raw.getDeclaredFields())
+                                .anyMatch(field -> field.getGenericType().equals(variable)));
     }
 
     private void visitErased(Class<?> type, @Nullable String origin) {

@@ -57,11 +57,19 @@ final class Shape {
 
     final List<String> problems = new ArrayList<>();
 
+    /** What is probably not written as its author meant. Strict mode accepts it. */
+    final List<String> warnings = new ArrayList<>();
+
+    /** Whether it is a subclass that Hibernate has generated to load an entity lazily. */
+    final boolean hibernateProxy;
+
     /** Whether application code decides what JSON-B writes. */
     final boolean customised;
 
     Shape(Class<?> type) {
         customised = EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
+        hibernateProxy = Stream.of(type.getInterfaces())
+                .anyMatch(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"));
         EventClasses.hierarchy(type).forEach(owner -> addAdapters(List.of(owner.getAnnotations())));
         if (Enum.class.isAssignableFrom(type)) {
             return;
@@ -77,6 +85,9 @@ final class Shape {
             properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
             properties.forEach(property -> addDeclared(type, property));
             initialValues = new InitialValues(type, properties);
+            if (!customised) {
+                warnings.addAll(UnpairedAnnotations.of(type, properties));
+            }
         }
         EventClasses.hierarchy(type).stream()
                 .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
