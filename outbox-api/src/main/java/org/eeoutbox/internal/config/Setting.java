@@ -62,8 +62,8 @@ public enum Setting {
     RELAY_HEARTBEAT("outbox.relay.heartbeat", "1s", "100ms", "1min"),
     /** How often an idle store is polled. */
     RELAY_IDLE_POLL("outbox.relay.idle-poll", "", "100ms", "10min"),
-    /** The most events in a claim. */
-    RELAY_BATCH_SIZE("outbox.relay.batch-size", "1000", "1", "10000"),
+    /** The most events in a claim. Without it, a lone shard may take more than the others. */
+    RELAY_BATCH_SIZE("outbox.relay.batch-size", "", "1", "10000"),
     /** The most bytes in a claim. */
     RELAY_BATCH_BYTES("outbox.relay.batch-bytes", "8MiB", "1", "1GiB"),
     /** How long a claim holds its shard. */

@@ -48,6 +48,7 @@ public record RelaySettings(
 
     static final String SEND_TIMEOUT_KEY = Setting.RELAY_SEND_TIMEOUT.key();
 
+    private static final int DEFAULT_BATCH_SIZE = 1_000;
     private static final Duration SEND_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     private enum ChannelHealth {
@@ -180,6 +181,6 @@ public record RelaySettings(
     }
 
     static int batchSize(ConfigReader settings) {
-        return settings.get(Setting.RELAY_BATCH_SIZE).number();
+        return settings.get(Setting.RELAY_BATCH_SIZE).number(DEFAULT_BATCH_SIZE);
     }
 }

@@ -163,6 +163,9 @@ class ConfigurationPageTest {
     }
 
     private static String plus(String quantity, int steps) {
+        if (quantity.endsWith("%")) {
+            return plus(quantity.replace("%", ""), steps) + "%";
+        }
         if (quantity.matches("\\d+(GiB)?")) {
             long unit = quantity.endsWith("GiB") ? 1L << 30 : 1;
             return Long.toString(Long.parseLong(quantity.replace("GiB", "")) * unit + steps);
