@@ -31,7 +31,14 @@ class PhoneLayoutIT extends EmbeddedConsole {
         }
         TABLES.sql("UPDATE outbox_quarantine SET error = ?", LONG_NAME + "$OutOfStockException: no such article");
         receive(new IncomingStatus(
-                "payments", State.NOT_RECEIVING, Optional.of(Instant.now()), "Cannot connect", false, false, Map.of(), 0));
+                "payments",
+                State.NOT_RECEIVING,
+                Optional.of(Instant.now()),
+                "Cannot connect",
+                false,
+                false,
+                Map.of(),
+                0));
         browser.logIn(BASE, "operator", Client.PASSWORD);
         browser.toggle("refresh");
     }
