@@ -19,7 +19,6 @@
     <spring-boot.version>4.0.10</spring-boot.version>
     <!-- Spring brings what it brings; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
