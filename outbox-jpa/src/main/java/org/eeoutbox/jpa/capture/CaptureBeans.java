@@ -60,16 +60,15 @@ public class CaptureBeans {
         Instance<PayloadProtector> protectors = host.defaultBeans(PayloadProtector.class);
         ClassLoader loader = ApplicationLoader.of(CaptureBeans.class);
         Config config = ConfigProvider.getConfig(loader);
+        ConfigReader settings = new ConfigReader(config);
         Protection protection = new Protection(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
-                new ConfigReader(config).get(Setting.PAYLOAD_STRICT).flag(),
+                settings.get(Setting.PAYLOAD_STRICT).flag(),
                 new MarkedContent(
                         Sensitive.class,
                         Payloads.sensitiveClasses(config, loader),
-                        new ConfigReader(config)
-                                .get(Setting.PAYLOAD_ENCRYPT_SIBLINGS)
-                                .flag()));
+                        settings.get(Setting.PAYLOAD_ENCRYPT_SIBLINGS).flag()));
         return new Payloads(protection, PayloadFormats.load(loader), config);
     }
 

@@ -25,15 +25,13 @@ final class MarkedContent {
     private final Map<Class<?>, Optional<String>> known = new ConcurrentHashMap<>();
 
     MarkedContent(Class<? extends Annotation> mark) {
-        this(mark, Set.of());
+        this(mark, Set.of(), true);
     }
 
-    /** The named classes count as marked. */
-    MarkedContent(Class<? extends Annotation> mark, Set<String> classes) {
-        this(mark, classes, true);
-    }
-
-    /** With {@code siblings}, a class also has the content of the other subclasses of its sealed supertypes. */
+    /**
+     * The named classes count as marked. With {@code siblings}, a class also has the content of the other subclasses of its
+     * sealed supertypes.
+     */
     MarkedContent(Class<? extends Annotation> mark, Set<String> classes, boolean siblings) {
         this.siblings = siblings;
         this.mark = mark;
