@@ -44,24 +44,38 @@ public enum BrokerKind {
         };
     }
 
-    /** Adds the connector's jars from the class path to a copy of the WAR, as a dependency in its POM would. */
+    /**
+     * Adds the connector's jars from the class path to a copy of the WAR, as a dependency in its POM would. They replace
+     * the WAR's own versions, since Netty's jars work together only in one version.
+     */
     public Path withConnector(Path war, Path directory) {
         if (libraries.isEmpty()) {
             return war;
         }
-        try (FileSystem original = FileSystems.newFileSystem(war);
-                Stream<Path> jars = Files.list(original.getPath("WEB-INF/lib"))) {
-            List<String> present = jars.map(BrokerKind::artifactId).toList();
+        List<Path> jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .filter(jar -> artifactId(jar).matches(libraries))
+                .toList();
+        try {
             War copy = War.copy(war, directory.resolve("wars-with-connector"));
-            for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-                Path jar = Path.of(entry);
-                if (artifactId(jar).matches(libraries) && !present.contains(artifactId(jar))) {
-                    copy.withLibrary(jar);
-                }
+            removeLibraries(copy, jars.stream().map(BrokerKind::artifactId).toList());
+            for (Path jar : jars) {
+                copy.withLibrary(jar);
             }
             return copy.path();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot add the connector for " + product + " to " + war, e);
+        }
+    }
+
+    private static void removeLibraries(War war, List<String> artifactIds) throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(war.path());
+                Stream<Path> jars = Files.list(content.getPath("WEB-INF/lib"))) {
+            for (Path jar : jars.toList()) {
+                if (artifactIds.contains(artifactId(jar))) {
+                    Files.delete(jar);
+                }
+            }
         }
     }
 

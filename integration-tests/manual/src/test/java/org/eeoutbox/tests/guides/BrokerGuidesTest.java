@@ -134,6 +134,16 @@ class BrokerGuidesTest {
     }
 
     @Test
+    void nettysBomIsImportedAsInTheTestsWithArtemis() {
+        String pom = Guide.read("pom.xml");
+        String version = pom.split("</?netty.version>", -1)[1];
+
+        assertThat(pom.replace("${netty.version}", version).replaceAll("<!--.*-->", ""))
+                .containsIgnoringWhitespaces(
+                        JMS.block("xml", "netty-bom").replaceAll("</?(dependencyManagement|dependencies)>", ""));
+    }
+
+    @Test
     void rabbitMq() throws Exception {
         assertPublishes(RABBIT.properties("outgoing.orders.connector") + RABBIT.properties("routing-key="));
         assertConsumes(RABBIT.properties("incoming.orders.connector") + RABBIT.properties("routing-keys") + CONCURRENT);

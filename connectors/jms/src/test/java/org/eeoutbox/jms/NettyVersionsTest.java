@@ -1,0 +1,34 @@
+package org.eeoutbox.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.eeoutbox.lab.Classpath;
+import org.junit.jupiter.api.Test;
+
+/** This class path has both Vert.x and Artemis, which ask for different versions of Netty. */
+class NettyVersionsTest {
+
+    /** Otherwise the tests would run on a mix, or on another Netty than the one that the Payara starter brings. */
+    @Test
+    void everyNettyJarHasTheVersionThatVertxAsksFor() throws IOException {
+        String expected = Files.readString(vertxDependencies()).split("</?netty.version>", -1)[1];
+
+        assertThat(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                        .map(entry -> new File(entry).getName())
+                        .filter(jar -> jar.startsWith("netty-")))
+                .anyMatch(jar -> jar.startsWith("netty-transport-native-epoll-"))
+                .allMatch(jar -> jar.contains("-" + expected), "has the version " + expected);
+    }
+
+    /** The POM from which Vert.x takes its versions, in the local repository. */
+    private static Path vertxDependencies() {
+        Path jar = Classpath.jar("io.vertx.core.Vertx");
+        String version = jar.getName(jar.getNameCount() - 2).toString();
+        return jar.resolveSibling("../../vertx-dependencies/%1$s/vertx-dependencies-%1$s.pom".formatted(version));
+    }
+}
