@@ -20,7 +20,8 @@ class NettyVersionsTest {
 
         assertThat(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .map(entry -> new File(entry).getName())
-                        .filter(jar -> jar.startsWith("netty-")))
+                        // tcnative is a project of its own, with other version numbers.
+                        .filter(jar -> jar.startsWith("netty-") && !jar.startsWith("netty-tcnative-")))
                 .anyMatch(jar -> jar.startsWith("netty-transport-native-epoll-"))
                 .allMatch(jar -> jar.contains("-" + expected), "has the version " + expected);
     }
