@@ -6,6 +6,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.Classpath;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,33 @@ class NettyVersionsTest {
                         .filter(jar -> jar.startsWith("netty-") && !jar.startsWith("netty-tcnative-")))
                 .anyMatch(jar -> jar.startsWith("netty-transport-native-epoll-"))
                 .allMatch(jar -> jar.contains("-" + expected), "has the version " + expected);
+    }
+
+    /** An application's build then takes all of Netty from one side, since both offer the same jars at the same depth. */
+    @Test
+    void outboxSmallryeOffersEveryNettyJarThatArtemisDeclares() throws IOException {
+        List<String> offered = new ArrayList<>(nettyJars(pomOf("io.vertx.core.Vertx")));
+        offered.addAll(nettyJars(Path.of("../netty-alignment/pom.xml")));
+
+        assertThat(nettyJars(pomOf("org.apache.activemq.artemis.api.core.client.ActiveMQClient")))
+                .contains("netty-transport-native-epoll")
+                .isSubsetOf(offered);
+        assertThat(Path.of("../smallrye/pom.xml")).content().contains("outbox-netty-alignment");
+    }
+
+    private static Path pomOf(String className) {
+        return Path.of(Classpath.jar(className).toString().replaceFirst("[.]jar$", ".pom"));
+    }
+
+    /** Those that reach an application. */
+    private static List<String> nettyJars(Path pom) throws IOException {
+        return Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)</artifactId>(.*?)</dependency>")
+                .matcher(Files.readString(pom))
+                .results()
+                .filter(found -> !found.group(2).matches("(?s).*<(scope>test|optional>true).*"))
+                .map(found -> found.group(1))
+                .filter(artifact -> artifact.startsWith("netty-"))
+                .toList();
     }
 
     /** The POM from which Vert.x takes its versions, in the local repository. */

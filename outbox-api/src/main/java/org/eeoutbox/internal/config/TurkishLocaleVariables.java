@@ -7,7 +7,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the environment variables that Payara misses in a Turkish or Azerbaijani locale. It derives a variable's name in
+ * Supplies the outbox's environment variables that Payara misses in a Turkish or Azerbaijani locale. It derives a variable's name in
  * the default locale, where the capital of "i" is a dotted "I". In other locales this source has no values.
  */
 public final class TurkishLocaleVariables implements ConfigSource {
@@ -19,6 +19,10 @@ public final class TurkishLocaleVariables implements ConfigSource {
 
     @Override
     public @Nullable String getValue(String key) {
+        // The application's own keys keep the values that the server gives them.
+        if (!key.matches("(%[^.]*[.])?(outbox|mp[.]messaging)[.].*")) {
+            return null;
+        }
         // An application may change the default locale at any time.
         Locale locale = Locale.getDefault();
         if (key.toUpperCase(locale).equals(key.toUpperCase(Locale.ROOT))) {

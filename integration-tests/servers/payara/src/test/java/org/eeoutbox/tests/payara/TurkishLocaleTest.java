@@ -38,7 +38,7 @@ class TurkishLocaleTest {
             "jboss-logging");
 
     @Test
-    void variablesApplyAsInOtherLocales(@TempDir Path directory) throws Exception {
+    void theOutboxsVariablesApplyAndTheApplicationsKeepTheirValues(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output.txt");
         ProcessBuilder java = new ProcessBuilder(
                         PayaraMicroJar.jdk().resolve("bin/java").toString(),
@@ -51,14 +51,16 @@ class TurkishLocaleTest {
                         "outbox.shards",
                         "outbox.retention",
                         "outbox.table.prefix",
-                        "outbox.relay.idle")
+                        "outbox.relay.idle",
+                        "shop.title")
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         java.environment()
                 .putAll(Map.of(
                         "OUTBOX_CONSUMER_ON_FAILURE", "park",
                         "MP_MESSAGING_OUTGOING_ORDERS_TOPIC", "sales",
-                        "MP_CONFIG_PROFILE", "staging",
+                        "mp_config_profile", "staging",
+                        "SHOP_TITLE", "Bazaar",
                         "OUTBOX_SHARDS", "2",
                         "_STAGING_OUTBOX_SHARDS", "4",
                         "outbox_retention", "P2D",
@@ -74,9 +76,9 @@ class TurkishLocaleTest {
 
         assertThat(Files.readAllLines(output))
                 .containsSubsequence(
-                        "en: [park, sales, 4, P2D, property_, null]",
-                        "tr: [park, sales, 4, P2D, property_, null]",
-                        "az: [park, sales, 4, P2D, property_, null]");
+                        "en: [park, sales, 4, P2D, property_, null, Bazaar]",
+                        "tr: [park, sales, 4, P2D, property_, null, null]",
+                        "az: [park, sales, 4, P2D, property_, null, null]");
     }
 
     private static String classPath(Path directory) throws IOException, URISyntaxException {
