@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.logging.Filter;
 import java.util.logging.Logger;
 import org.awaitility.core.ConditionFactory;
@@ -78,7 +79,7 @@ final class Nodes implements AutoCloseable {
 
         @Override
         public OutboxStore store(Supplier<OutboxStore> bean) {
-            return claims ? bean.get() : new Unclaimed(bean.get());
+            return claims ? tables.apply(bean.get()) : new Unclaimed(bean.get());
         }
 
         @Override
@@ -213,6 +214,9 @@ final class Nodes implements AutoCloseable {
 
     /** The channels that a relay has reported as unavailable. */
     final Set<String> unavailable = ConcurrentHashMap.newKeySet();
+
+    /** What a node that starts from now on makes of the application's store. */
+    volatile UnaryOperator<OutboxStore> tables = UnaryOperator.identity();
 
     private final Instance<Object> beans;
     private final AtomicLong skippedNanos = new AtomicLong();
