@@ -33,6 +33,7 @@
     <module>integration-tests/releases</module>
     <module>integration-tests/servers/enterprise</module>
     <module>integration-tests/servers/liberty</module>
+    <module>integration-tests/servers/quarkus</module>
     <module>integration-tests/servers/quickstart</module>
     <module>integration-tests/servers/quickstart-local</module>
     <module>integration-tests/servers/tenants</module>

@@ -47,6 +47,11 @@ public enum RelayLog implements LogMessage {
             Level.WARNING,
             "'outbox.relay.backlog-share' has no effect, since %s. To limit the drain of a backlog otherwise, set"
                     + " 'outbox.channel.<name>.max-rate'."),
+    NO_STARTUP(
+            209,
+            Level.WARNING,
+            "This container has not fired CDI's Startup event, so the outbox runs its checks and starts its consumers now."
+                    + " A check that fails is logged, and does not fail the deployment."),
     /** Sends fail. */
     SEND_FAILED(210, Level.WARNING, "Channel %s failed to send event %s: %s%s"),
     /** No send succeeds. */

@@ -5,7 +5,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
-import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -97,6 +96,11 @@ final class MessagingEnvironment {
         return MessagingSupport.of(HAS_API, implemented, shared, ownConnectors.values(), inOtherWars);
     }
 
+    synchronized MessagingSupport ownConnectorsOnly(boolean besideMessaging) {
+        Set<String> own = Set.copyOf(ownConnectors.values());
+        return new MessagingSupport(true, besideMessaging, own, own, true, true);
+    }
+
     /** Hides a direct connector from Reactive Messaging. It stays a bean, for its observers and its life cycle. */
     synchronized void detach(ProcessBeanAttributes<?> event) {
         if (implemented && event.getAnnotated() instanceof AnnotatedType<?> type) {
@@ -110,10 +114,10 @@ final class MessagingEnvironment {
     }
 
     /** Collected during discovery: on Payara an extension's bean manager does not resolve the application's beans. */
-    synchronized void add(ProcessManagedBean<?> event) {
-        String connector = ownConnectors.get(event.getBean().getBeanClass());
+    synchronized void add(Bean<?> bean) {
+        String connector = ownConnectors.get(bean.getBeanClass());
         if (connector != null) {
-            beans.put(connector, event.getBean());
+            beans.put(connector, bean);
         }
     }
 

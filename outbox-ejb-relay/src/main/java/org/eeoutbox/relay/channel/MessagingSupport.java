@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param directConnectors the outbox's own connectors that the outbox opens itself
  * @param directSources those whose consumers are planned as without Reactive Messaging; they differ only in the test kit
  * @param standalone whether the outbox cannot count on the connectors of an implementation
+ * @param ownConnectorsOnly whether it cannot use those at all
  */
 @NullMarked
 record MessagingSupport(
@@ -20,14 +21,16 @@ record MessagingSupport(
         boolean implemented,
         Set<String> directConnectors,
         Set<String> directSources,
-        boolean standalone) {
+        boolean standalone,
+        boolean ownConnectorsOnly) {
 
     /** The test kit stands in for every connector. */
-    static final MessagingSupport KIT_WITH_MESSAGING = new MessagingSupport(true, true, Set.of(), Set.of(), false);
+    static final MessagingSupport KIT_WITH_MESSAGING =
+            new MessagingSupport(true, true, Set.of(), Set.of(), false, false);
 
     /** The same, for an application whose server may leave it to the outbox to call all consumers of its own connectors. */
-    static final MessagingSupport KIT =
-            new MessagingSupport(true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"), false);
+    static final MessagingSupport KIT = new MessagingSupport(
+            true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"), false, false);
 
     /**
      * All own connectors are direct if there is no implementation, or if the modules of an EAR share the outbox: servers
@@ -39,7 +42,7 @@ record MessagingSupport(
         Set<String> direct = own.stream()
                 .filter(connector -> !implemented || shared || inOtherWars.contains(connector))
                 .collect(Collectors.toUnmodifiableSet());
-        return new MessagingSupport(hasApi, implemented, direct, direct, !implemented || shared);
+        return new MessagingSupport(hasApi, implemented, direct, direct, !implemented || shared, false);
     }
 
     boolean isDirect(String connector) {

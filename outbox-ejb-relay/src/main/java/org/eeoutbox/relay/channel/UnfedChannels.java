@@ -22,7 +22,7 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
     private static final String CONNECTOR = "connector";
     private static final String MISSING = "needs Reactive Messaging, which this application lacks. To add it, use"
             + " outbox-starter-payara on Payara and GlassFish; use outbox-starter and enable the subsystem on WildFly,"
-            + " or the feature mpReactiveMessaging-3.0 on Open Liberty.";
+            + " or the feature mpReactiveMessaging-3.0 on Open Liberty. On Quarkus, add its messaging extension.";
 
     /** The problem of an application that has channels to relay, and not even the API of Reactive Messaging. */
     Optional<OutboxConfigurationException> withoutApi(Set<String> relayed) {
@@ -63,13 +63,17 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
     private void requireConnector(ChannelProperties channel, String alternative) {
         Optional<String> connector = channel.value(CONNECTOR);
         if (!messaging.hasApi()
-                || messaging.implemented()
+                || (messaging.implemented() && !messaging.ownConnectorsOnly())
                 || connector.isEmpty()
                 || messaging.isDirect(connector.get())) {
             return;
         }
         String name = connector.get();
         String subject = "The channel '" + channel.prefix() + "*' has the connector '" + name + "', which ";
+        if (messaging.ownConnectorsOnly()) {
+            throw new OutboxConfigurationException(subject + "the outbox cannot use here. Write '" + channel.prefix()
+                    + "connector=outbox-kafka', and add the dependency org.eeoutbox:outbox-kafka.");
+        }
         throw new OutboxConfigurationException(
                 MessagingEnvironment.isOwn(name)
                         ? subject + "is not in the application or cannot be loaded. Add the dependency org.eeoutbox:"
@@ -132,8 +136,8 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
         if (Stream.of(incoming, outgoing)
                 .flatMap(each -> each.value(CONNECTOR).stream())
                 .anyMatch(messaging::isDirect)) {
-            throw new OutboxConfigurationException(
-                    subject + "in this EAR the outbox feeds its connector, not Reactive Messaging. " + advice);
+            throw new OutboxConfigurationException(subject + (messaging.ownConnectorsOnly() ? "" : "in this EAR ")
+                    + "the outbox feeds its connector, not Reactive Messaging. " + advice);
         }
     }
 

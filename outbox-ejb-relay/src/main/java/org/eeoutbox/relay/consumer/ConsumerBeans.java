@@ -2,8 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.AnnotatedType;
-import jakarta.enterprise.inject.spi.ProcessManagedBean;
-import jakarta.enterprise.inject.spi.ProcessSessionBean;
+import jakarta.enterprise.inject.spi.Bean;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,8 +29,7 @@ public final class ConsumerBeans {
     }
 
     /** Notes an enabled bean; throws if one of its consumers cannot be called. */
-    public synchronized void add(ProcessManagedBean<?> event) {
-        AnnotatedType<?> type = event.getAnnotatedBeanClass();
+    public synchronized void add(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
         reportIncomingOnInterfaces(type.getJavaClass());
         for (ConsumerPlan plan : plans) {
             plan.methods().forEach((method, selector) -> {
@@ -40,9 +38,7 @@ public final class ConsumerBeans {
                         throw method.problem(
                                 "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
                     }
-                    add(
-                            ConsumerBean.of(method, selector, event.getBean(), event instanceof ProcessSessionBean),
-                            of(plan.channel()));
+                    add(ConsumerBean.of(method, selector, bean, ejb), of(plan.channel()));
                 }
             });
         }

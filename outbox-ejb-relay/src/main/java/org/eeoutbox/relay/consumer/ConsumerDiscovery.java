@@ -4,25 +4,20 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.AnnotatedType;
-import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
-import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
-import org.eeoutbox.internal.consumer.TransactionWatched;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
 
-/** Collects an application's {@code @Incoming} methods and event classes during CDI's discovery. Thread-safe. */
+/** Collects an application's {@code @Incoming} methods and event classes. Thread-safe. */
 public final class ConsumerDiscovery {
 
     /** With one of these, a connector may already deliver the application's own classes. */
@@ -34,7 +29,6 @@ public final class ConsumerDiscovery {
     private static final String CONFIGURATION_MAP = "java.util.Map<java.lang.String, java.lang.Object>";
 
     private final List<ConsumerMethod> methods = new ArrayList<>();
-    private final List<Map.Entry<ConsumerMethod, IncomingSwitch>> switches = new ArrayList<>();
     private final Set<Class<?>> eventClasses = new HashSet<>();
     private final Set<Class<?>> fired = new HashSet<>();
     private final Set<Class<?>> firedAs = new HashSet<>();
@@ -42,9 +36,8 @@ public final class ConsumerDiscovery {
     private boolean otherWarConsumes;
     private boolean customized;
 
-    /** Notes one discovered type. */
-    public synchronized void type(ProcessAnnotatedType<?> event) {
-        AnnotatedType<?> type = event.getAnnotatedType();
+    /** Notes one discovered type, and returns its methods that the outbox could call. */
+    public synchronized List<ConsumerMethod> add(AnnotatedType<?> type) {
         Class<?> javaClass = type.getJavaClass();
         Set<Class<?>> shown = EventClasses.shownBy(type);
         eventClasses.addAll(shown);
@@ -63,39 +56,29 @@ public final class ConsumerDiscovery {
                             channels -> declared.add(new ConsumerMethod(javaClass, method.getJavaMember(), channels)));
         }
         if (Modifier.isAbstract(javaClass.getModifiers()) || declared.isEmpty()) {
-            return;
+            return List.of();
         }
         if (isOfAnotherWar(javaClass)) {
             otherWarConsumes = true;
-            return;
+            return List.of();
         }
         methods.addAll(declared);
-        for (ConsumerMethod consumer : declared) {
-            if (!consumer.yieldsToOneOf(declared) && consumer.unsupported().isEmpty()) {
-                prepare(consumer, event.configureAnnotatedType());
-            }
-        }
+        return declared.stream()
+                .filter(each ->
+                        !each.yieldsToOneOf(declared) && each.unsupported().isEmpty())
+                .toList();
     }
 
-    /** Changes all declarations, since containers differ in which one they intercept. */
-    private void prepare(ConsumerMethod consumer, AnnotatedTypeConfigurator<?> type) {
-        type.filterMethods(each -> consumer.signature().declarations().contains(each.getJavaMember()))
-                .forEach(method -> {
-                    incoming(method.getAnnotated()).map(IncomingSwitch::new).ifPresent(incoming -> {
-                        method.remove(ConsumerSignature::isIncoming).add(incoming.annotation());
-                        switches.add(Map.entry(consumer, incoming));
-                    });
-                    if (consumer.isInterceptable()) {
-                        method.add(new TransactionWatched.Literal());
-                    }
-                });
+    /** Notes that the host's connectors can deliver the application's own classes. */
+    public synchronized void notePayloadConversion() {
+        customized = true;
     }
 
     private static boolean isOfAnotherWar(Class<?> type) {
         return ApplicationLoader.isOfAnother(ConsumerDiscovery.class, type.getClassLoader());
     }
 
-    private static Optional<Annotation> incoming(AnnotatedMethod<?> method) {
+    static Optional<Annotation> incoming(AnnotatedMethod<?> method) {
         return method.getAnnotations().stream()
                 .filter(ConsumerSignature::isIncoming)
                 .findFirst();
@@ -115,13 +98,6 @@ public final class ConsumerDiscovery {
     public synchronized ConsumerFacts facts() {
         return new ConsumerFacts(
                 List.copyOf(methods), Set.copyOf(eventClasses), Set.copyOf(fired), firedClasses(), customized);
-    }
-
-    /** Hides methods from Reactive Messaging. */
-    public synchronized void takeOver(Collection<ConsumerMethod> planned) {
-        switches.stream()
-                .filter(each -> planned.contains(each.getKey()))
-                .forEach(each -> each.getValue().takeOver());
     }
 
     /**

@@ -193,7 +193,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
     }
 
     /** Whether the container can put an interceptor around the method without failing the deployment. */
-    boolean isInterceptable() {
+    public boolean isInterceptable() {
         return !Modifier.isFinal(beanClass().getModifiers() | signature.method().getModifiers())
                 && Arrays.stream(beanClass().getDeclaredConstructors())
                         .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()));

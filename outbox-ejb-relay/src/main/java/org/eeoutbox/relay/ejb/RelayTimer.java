@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.node.Node;
 
 /**
@@ -36,6 +37,12 @@ public abstract class RelayTimer {
 
     @Inject
     private RunningNode running;
+
+    @Inject
+    private HealthExtension health;
+
+    @Inject
+    private MissingStartup startup;
 
     @Resource(lookup = "java:comp/DefaultManagedThreadFactory")
     private ManagedThreadFactory threads;
@@ -60,6 +67,7 @@ public abstract class RelayTimer {
             node.tickInterval().ifPresent(interval -> repeat(HEARTBEAT, interval, interval));
             repeat(RETENTION, Duration.ofSeconds(1), Duration.ofMinutes(1));
             running.set(node);
+            health.report(node::status);
         } catch (RuntimeException e) {
             // The container will not call stop().
             node.stop(Duration.ZERO);
@@ -74,6 +82,7 @@ public abstract class RelayTimer {
     @Timeout
     void elapsed(Timer timer) {
         Tick.survive(() -> {
+            startup.replaceIfOverdue(System.nanoTime());
             if (HEARTBEAT.equals(timer.getInfo())) {
                 node.tick();
             } else {

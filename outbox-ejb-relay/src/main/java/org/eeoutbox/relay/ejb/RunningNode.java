@@ -4,7 +4,6 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,27 +15,26 @@ import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
-import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.node.Node;
 import org.jspecify.annotations.NullMarked;
 
-/** Passes CDI's events to the node, and its status to other beans. Both may come before the EJB has started it. Thread-safe. */
+/** Passes CDI's events to the node, and its status to other beans. Both may come before the host has started it. Thread-safe. */
 @NullMarked
 @ApplicationScoped
-class RunningNode implements RelayStatus {
-
-    @Inject
-    private HealthExtension health;
+public class RunningNode implements RelayStatus {
 
     private volatile Optional<Node> node = Optional.empty();
     private Optional<LogStanding> wal = Optional.empty();
     private boolean applicationStarted;
 
-    synchronized void set(Node started) {
+    /** For CDI. */
+    protected RunningNode() {}
+
+    /** Takes the node that the host has started. */
+    public synchronized void set(Node started) {
         wal.ifPresent(started::walChanged);
         node = Optional.of(started);
-        health.report(started::status);
         if (applicationStarted) {
             started.startConsumers();
         }
@@ -95,7 +93,8 @@ class RunningNode implements RelayStatus {
         node.ifPresent(running -> running.poll(store));
     }
 
-    private Optional<NodeStatus> status() {
+    /** Empty until the node has started. */
+    public Optional<NodeStatus> status() {
         return node.map(Node::status);
     }
 }

@@ -19,31 +19,49 @@ import org.eclipse.microprofile.health.Readiness;
  * it finds neither such a mark nor a REST resource.
  */
 @Readiness
-abstract class HealthChecks {
+public abstract class HealthChecks {
 
     private HealthChecks() {}
 
+    /** The liveness check. The supplier is empty until the node has started. */
+    public static HealthCheck relay(Supplier<Optional<NodeStatus>> node) {
+        return check("outbox-relay", node, RelayHealth::live, true);
+    }
+
+    /** The readiness check of the database. */
+    public static HealthCheck tables(Supplier<Optional<NodeStatus>> node) {
+        return check("outbox-tables", node, RelayHealth::ready, false);
+    }
+
+    /** The readiness check of the channels. */
+    public static HealthCheck channels(Supplier<Optional<NodeStatus>> node) {
+        return check("outbox-channels", node, RelayHealth::channels, true);
+    }
+
     static void addTo(AfterBeanDiscovery discovery, Supplier<Optional<NodeStatus>> node) {
-        add(discovery, Liveness.Literal.INSTANCE, "outbox-relay", check(node, RelayHealth::live, true));
-        add(discovery, Readiness.Literal.INSTANCE, "outbox-tables", check(node, RelayHealth::ready, false));
-        add(discovery, Readiness.Literal.INSTANCE, "outbox-channels", check(node, RelayHealth::channels, true));
+        add(discovery, Liveness.Literal.INSTANCE, relay(node));
+        add(discovery, Readiness.Literal.INSTANCE, tables(node));
+        add(discovery, Readiness.Literal.INSTANCE, channels(node));
     }
 
-    private static Supplier<Verdict> check(
-            Supplier<Optional<NodeStatus>> node, Function<NodeStatus, Verdict> rule, boolean upWhileStarting) {
-        return () -> node.get().map(rule).orElse(Verdict.of(upWhileStarting, "relay", "starting"));
+    private static HealthCheck check(
+            String name,
+            Supplier<Optional<NodeStatus>> node,
+            Function<NodeStatus, Verdict> rule,
+            boolean upWhileStarting) {
+        return () -> response(name, node.get().map(rule).orElse(Verdict.of(upWhileStarting, "relay", "starting")));
     }
 
-    private static void add(AfterBeanDiscovery discovery, Annotation kind, String name, Supplier<Verdict> check) {
+    private static void add(AfterBeanDiscovery discovery, Annotation kind, HealthCheck check) {
         discovery
                 .<HealthCheck>addBean()
                 // WARs of one EAR may share what has the same id.
-                .id(name + "-" + UUID.randomUUID())
+                .id("outbox-health-" + UUID.randomUUID())
                 .beanClass(HealthChecks.class)
                 .types(HealthCheck.class, Object.class)
                 .qualifiers(kind, Any.Literal.INSTANCE)
                 .scope(ApplicationScoped.class)
-                .produceWith(beans -> () -> response(name, check.get()));
+                .produceWith(beans -> check);
     }
 
     private static HealthCheckResponse response(String name, Verdict verdict) {

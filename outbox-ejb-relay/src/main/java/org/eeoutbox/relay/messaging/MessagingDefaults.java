@@ -30,7 +30,7 @@ import org.eeoutbox.spi.ApplicationLoader;
 public final class MessagingDefaults {
 
     /** All supported servers run SmallRye's implementation, Open Liberty with a connector of its own. */
-    private static final String FACTORY = "io.smallrye.reactive.messaging.providers.impl.ConfiguredChannelFactory";
+    public static final String FACTORY = "io.smallrye.reactive.messaging.providers.impl.ConfiguredChannelFactory";
 
     private final Map<String, ChannelProperties> channels = new TreeMap<>();
     private final List<Redirect> redirects = new ArrayList<>();
@@ -104,7 +104,13 @@ public final class MessagingDefaults {
         hiddenConnectors = Set.copyOf(connectors);
     }
 
-    private synchronized Config viewOf(Config base) {
+    /**
+     * Creates the view, after which no channel can be added.
+     *
+     * @param base the application's configuration
+     * @return the same if there is nothing to add or hide
+     */
+    public synchronized Config viewOf(Config base) {
         read = true;
         return channels.isEmpty() && hiddenConnectors.isEmpty()
                 ? base

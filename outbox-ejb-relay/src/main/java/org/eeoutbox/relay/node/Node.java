@@ -12,7 +12,7 @@ import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
-import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.Pauses;
@@ -35,7 +35,7 @@ public final class Node {
     private static final Duration DEFAULT_TICK = Duration.ofSeconds(1);
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
-    private final ChannelExtension plan;
+    private final ChannelDeployment plan;
     private final Instance<Object> beans;
     private final Optional<DeliveryEngine> delivery;
     private final ReceiverWatch receivers;
@@ -54,7 +54,7 @@ public final class Node {
     private final Cleanup reading = new Cleanup();
     private volatile Optional<String> walState = Optional.empty();
 
-    private Node(ChannelExtension plan, Instance<Object> beans, Host host) {
+    private Node(ChannelDeployment plan, Instance<Object> beans, Host host) {
         this.plan = plan;
         this.beans = beans;
         Optional<RelaySettings> settings = plan.settings();
@@ -88,7 +88,7 @@ public final class Node {
      *
      * @throws org.eeoutbox.OutboxConfigurationException if the default store is missing, or its tables do not fit
      */
-    public static Node start(ChannelExtension plan, Instance<Object> beans, Host host) {
+    public static Node start(ChannelDeployment plan, Instance<Object> beans, Host host) {
         Node node = new Node(plan, beans, host);
         try {
             node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine.pauses())));

@@ -18,7 +18,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
@@ -48,7 +48,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
  */
 final class Publishing {
 
-    private final ChannelExtension plan;
+    private final ChannelDeployment plan;
     private final Instance<Object> beans;
     private final Host host;
     private final StoreRunner stores;
@@ -60,7 +60,7 @@ final class Publishing {
     private final Pace pace;
 
     Publishing(
-            ChannelExtension plan,
+            ChannelDeployment plan,
             Instance<Object> beans,
             Host host,
             StoreRunner stores,

@@ -160,6 +160,17 @@ class RelayBacklogTest extends RelayFixture {
     }
 
     @Test
+    void anAggregateThatSharesItsShardKeepsTheOrdinaryPipeline() {
+        IntStream.range(0, 230).forEach(i -> store.append(SHARD, i % 35 == 0 ? "quiet" : "busy"));
+        start(true);
+
+        eventually().until(store::isEmpty);
+
+        assertThat(claims(SHARD)).contains(70);
+        assertThat(pipelines.get(1)).isLessThan(30);
+    }
+
+    @Test
     void aBatchSizeThatIsSetBoundsIt() {
         IntStream.range(0, 100).forEach(i -> store.append(SHARD, "busy"));
         start(false);

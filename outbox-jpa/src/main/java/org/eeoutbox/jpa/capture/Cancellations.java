@@ -36,7 +36,7 @@ public class Cancellations implements OutboxSchedule {
     private HostModule host;
 
     @Inject
-    private OutboxExtension extension;
+    private CaptureDeployment deployment;
 
     @Inject
     private CaptureConfig config;
@@ -61,7 +61,7 @@ public class Cancellations implements OutboxSchedule {
 
     @Override
     public Cancellation cancel(Class<?> eventClass, Object aggregateId) {
-        EventType type = extension
+        EventType type = deployment
                 .typeOf(eventClass)
                 .orElseThrow(() -> new OutboxMessageException("Cannot cancel events of " + eventClass.getName()
                         + ", which is not an event class. Name the class that is marked @Outboxed."));

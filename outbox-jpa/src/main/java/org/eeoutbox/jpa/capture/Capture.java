@@ -50,7 +50,7 @@ public class Capture implements Outbox {
 
     private static final Object KEY = TransactionCapture.class;
 
-    /** Weld's, which all servers have. */
+    /** Weld also notifies through this outside a synchronization, if the transaction is already ending. */
     private static final String DEFERRED = "org.jboss.weld.module.jta.DeferredEventNotification";
 
     @Inject
@@ -165,10 +165,16 @@ public class Capture implements Outbox {
         return refusedEvents.add(e);
     }
 
-    /** Whether an observer before the completion fires: what comes out of it is logged, and the transaction commits. */
-    private static boolean isSwallowed() {
+    /**
+     * Whether an observer before the completion fires: what comes out of it is logged, and the transaction commits. A container
+     * calls those from a synchronization of its own, whose package begins like that of its {@code Event}.
+     */
+    private boolean isSwallowed() {
+        String container = captured.getClass().getName().replaceFirst("^((?:[^.]+[.]){3}).*", "$1");
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(DEFERRED)));
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(DEFERRED)
+                        || (frame.getMethodName().equals("beforeCompletion")
+                                && frame.getClassName().startsWith(container))));
     }
 
     private void requireTransaction(String type) {

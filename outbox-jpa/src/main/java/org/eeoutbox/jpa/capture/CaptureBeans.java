@@ -43,14 +43,14 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static CaptureConfig config(OutboxExtension extension) {
-        return extension.captureConfig();
+    static CaptureConfig config(CaptureDeployment deployment) {
+        return deployment.captureConfig();
     }
 
     @Produces
     @Singleton
-    static RefusedEvents refusedEvents(OutboxExtension extension) {
-        return extension.refusedEvents();
+    static RefusedEvents refusedEvents(CaptureDeployment deployment) {
+        return deployment.refusedEvents();
     }
 
     @Produces
@@ -97,8 +97,8 @@ public class CaptureBeans {
      */
     @Produces
     @Singleton
-    static StoreSettings storeSettings(OutboxExtension extension, CaptureConfig config, Capture capture) {
-        PersistenceUnit unit = extension.persistenceUnit();
+    static StoreSettings storeSettings(CaptureDeployment deployment, CaptureConfig config, Capture capture) {
+        PersistenceUnit unit = deployment.persistenceUnit();
         boolean create = unit.generatesTables()
                 && ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class))
                         .getOptionalValue(Setting.SCHEMA.key(), String.class)
@@ -108,7 +108,7 @@ public class CaptureBeans {
         traits.add(unit.name());
         traits.add(RelayMode.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)))
                 .name());
-        extension.types().forEach(type -> traits.add(type.eventClass().getName()));
+        deployment.types().forEach(type -> traits.add(type.eventClass().getName()));
         return new StoreSettings(
                 unit.dataSource(),
                 config.channels(),
@@ -116,7 +116,7 @@ public class CaptureBeans {
                 create ? Schema.Mode.CREATE : config.schema(),
                 config.retention(),
                 config.tables(),
-                extension.reader(),
+                deployment.reader(),
                 unit.generatesTables() ? Optional.of(firstUse) : Optional.empty(),
                 traits);
     }
@@ -128,12 +128,12 @@ public class CaptureBeans {
      */
     void serve(
             @Observes @Priority(1) @Initialized(ApplicationScoped.class) Object start,
-            OutboxExtension extension,
+            CaptureDeployment deployment,
             HostModule host,
             Capture capture) {
-        extension.serve(capture);
+        deployment.serve(capture);
         if (HostLoaders.of(CaptureBeans.class).isEmpty()) {
-            checkUnit(extension, host, capture);
+            checkUnit(deployment, host, capture);
         }
     }
 
@@ -142,20 +142,20 @@ public class CaptureBeans {
      * outbox in an EJB jar this also replaces the startup observers, which run outside that module.
      */
     @Produces
-    static ModuleStart firstUse(OutboxExtension extension, HostModule host, Capture capture) {
+    static ModuleStart firstUse(CaptureDeployment deployment, HostModule host, Capture capture) {
         return () -> {
-            checkUnit(extension, host, capture);
+            checkUnit(deployment, host, capture);
             if (HostLoaders.of(CaptureBeans.class).isPresent()) {
                 ifAvailable(capture::prepareEntity);
             }
         };
     }
 
-    private static void checkUnit(OutboxExtension extension, HostModule host, Capture capture) {
+    private static void checkUnit(CaptureDeployment deployment, HostModule host, Capture capture) {
         ifAvailable(() -> {
             // Open Liberty only logs a failed injection, and CDI would wrap what Capture's creation throws.
             host.entityManager();
-            capture.checkUnit(extension.persistenceUnit());
+            capture.checkUnit(deployment.persistenceUnit());
         });
     }
 
@@ -177,9 +177,9 @@ public class CaptureBeans {
     }
 
     /** Sensitive content that nothing protects fails the start. */
-    void start(@Observes Startup startup, OutboxExtension extension, Payloads payloads) {
+    void start(@Observes Startup startup, CaptureDeployment deployment, Payloads payloads) {
         MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
-        extension.types().forEach(type -> {
+        deployment.types().forEach(type -> {
             payloads.check(type);
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
         });

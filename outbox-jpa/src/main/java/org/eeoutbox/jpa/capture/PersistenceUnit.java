@@ -20,17 +20,19 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * What the application's persistence.xml says of the unit that the outbox is a part of (Jakarta Persistence 3.1, section
+ * The unit that the outbox is a part of. On a server, the application's persistence.xml describes it (Jakarta Persistence 3.1, section
  * 8.2.1).
  *
  * @param name the unit's name
- * @param dataSource the JNDI name of its JTA data source; the platform's default if it names none
+ * @param dataSource the host's name for its JTA data source; on a server a JNDI name, which is the platform's default if the unit names none
  * @param generatesTables whether the provider creates or drops the tables of entities
  * @param namesTenantResolver whether it has Hibernate's property for that
  */
-record PersistenceUnit(String name, String dataSource, boolean generatesTables, boolean namesTenantResolver) {
+public record PersistenceUnit(String name, String dataSource, boolean generatesTables, boolean namesTenantResolver) {
 
-    private static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
+    /** What makes the outbox a part of a unit. */
+    public static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
+
     private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 
     /** Finds the one unit that includes the outbox's mapping file, and checks that it can serve. */

@@ -24,16 +24,16 @@ public class TenantAdvice {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    void startInWar(@Observes Startup startup, OutboxExtension extension, HostModule host) {
+    void startInWar(@Observes Startup startup, CaptureDeployment deployment, HostModule host) {
         if (HostLoaders.of(TenantAdvice.class).isEmpty()) {
-            check(extension.persistenceUnit(), host);
+            check(deployment.persistenceUnit(), host);
         }
     }
 
     /** An EAR's startup observers run outside its modules, where the EntityManager must not be used. */
     @Produces
-    static ModuleStart startInEjbJar(OutboxExtension extension, HostModule host) {
-        return () -> HostLoaders.of(TenantAdvice.class).ifPresent(loader -> check(extension.persistenceUnit(), host));
+    static ModuleStart startInEjbJar(CaptureDeployment deployment, HostModule host) {
+        return () -> HostLoaders.of(TenantAdvice.class).ifPresent(loader -> check(deployment.persistenceUnit(), host));
     }
 
     private static void check(PersistenceUnit unit, HostModule host) {

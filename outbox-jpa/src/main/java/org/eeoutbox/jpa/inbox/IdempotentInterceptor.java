@@ -20,7 +20,7 @@ import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.SharedTransaction;
-import org.eeoutbox.jpa.capture.OutboxExtension;
+import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
 import org.eeoutbox.jpa.inbox.transport.Attributes;
@@ -51,7 +51,7 @@ public class IdempotentInterceptor {
     private Deliveries deliveries;
 
     @Inject
-    private OutboxExtension outbox;
+    private CaptureDeployment outbox;
 
     @Inject
     private KeyScopes scopes;

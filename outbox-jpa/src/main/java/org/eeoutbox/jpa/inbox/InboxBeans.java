@@ -10,7 +10,7 @@ import jakarta.inject.Singleton;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.jpa.capture.OutboxExtension;
+import org.eeoutbox.jpa.capture.CaptureDeployment;
 
 /** Makes the parts that are plain Java into beans, and looks at the settings when the application starts. */
 @ApplicationScoped
@@ -20,28 +20,28 @@ public class InboxBeans {
 
     @Produces
     @Singleton
-    static InboxSettings settings(InboxExtension extension) {
-        return new InboxSettings(extension.config(), extension.formerNames());
+    static InboxSettings settings(InboxDeployment deployment) {
+        return new InboxSettings(deployment.config(), deployment.formerNames());
     }
 
     @Produces
     @Singleton
-    static KeyScopes scopes(InboxExtension extension) {
-        return new KeyScopes(extension.signatures());
+    static KeyScopes scopes(InboxDeployment deployment) {
+        return new KeyScopes(deployment.signatures());
     }
 
     @Produces
     @Singleton
-    static Deliveries deliveries(InboxExtension extension) {
-        boolean withAggregate = new ConfigReader(extension.config())
+    static Deliveries deliveries(InboxDeployment deployment) {
+        boolean withAggregate = new ConfigReader(deployment.config())
                 .get(Setting.LOG_AGGREGATE_ID)
                 .flag();
-        return new Deliveries(extension.consumers(), System::nanoTime, withAggregate);
+        return new Deliveries(deployment.consumers(), System::nanoTime, withAggregate);
     }
 
     /**
      * WildFly finds the bean's resources on a thread of the container's only, and the first to need it may be one of the
-     * broker's, which waits for this ({@link OutboxExtension#awaitStart}). Payara may not have bound their names yet;
+     * broker's, which waits for this ({@link CaptureDeployment#awaitStart}). Payara may not have bound their names yet;
      * there the bean is made when it is needed.
      */
     void prepare(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object start, TransactionalInbox inbox) {
@@ -52,9 +52,9 @@ public class InboxBeans {
         }
     }
 
-    void start(@Observes Startup startup, InboxExtension extension) {
-        if (!extension.consumers().isEmpty()) {
-            RetentionAdvice.of(extension.config()).forEach(InboxLog::warn);
+    void start(@Observes Startup startup, InboxDeployment deployment) {
+        if (!deployment.consumers().isEmpty()) {
+            RetentionAdvice.of(deployment.config()).forEach(InboxLog::warn);
         }
     }
 }

@@ -3,64 +3,30 @@ package org.eeoutbox.jpa.inbox;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import jakarta.enterprise.inject.spi.AnnotatedMethod;
-import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
-import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.EventClasses;
 
-/** Finds the consumers of an application and checks their methods. What is wrong fails the deployment. */
-public class InboxExtension implements Extension {
+/** Feeds an {@link InboxDeployment} from CDI's events, and binds its interceptors. What is wrong fails the deployment. */
+public class InboxExtension extends InboxDeployment implements Extension {
 
-    private static final Pattern MESSAGE_HOOK = Pattern.compile(
-            "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
-
-    private final List<IdempotentMethod> methods = new ArrayList<>();
-    private final List<OutboxConfigurationException> problems = new ArrayList<>();
-    private final Map<ConsumerSignature, List<Annotation>> annotations = new LinkedHashMap<>();
-    private final Set<String> typedConsumers = new TreeSet<>();
-    private Config config;
-    private volatile boolean customized;
+    private final Map<ConsumerSignature, List<Annotation>> annotations = new HashMap<>();
 
     /** For the container. */
     public InboxExtension() {}
 
     /** After the relay's extension, whose stand-in for {@code @Incoming} later reveals the typed consumers. */
     void collect(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ProcessAnnotatedType<?> event) {
-        AnnotatedType<?> type = event.getAnnotatedType();
-        Class<?> bean = type.getJavaClass();
-        if (type.isAnnotationPresent(Interceptor.class)
-                || Modifier.isAbstract(bean.getModifiers())
-                || ApplicationLoader.isOfAnother(InboxExtension.class, bean.getClassLoader())) {
-            return;
-        }
-        for (ConsumerSignature signature : idempotentMethods(type)) {
+        for (ConsumerSignature signature : addType(event.getAnnotatedType())) {
             List<Annotation> all = new ArrayList<>();
             annotations.put(signature, all);
             // CDI inherits no binding, and containers differ in which declaration they intercept.
@@ -76,171 +42,13 @@ public class InboxExtension implements Extension {
         }
     }
 
-    private static List<ConsumerSignature> idempotentMethods(AnnotatedType<?> type) {
-        Class<?> bean = type.getJavaClass();
-        Stream<Method> ofInterfaces = EventClasses.hierarchy(bean).stream()
-                .filter(Class::isInterface)
-                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-                .filter(each -> each.isAnnotationPresent(Idempotent.class) && isBusiness(each));
-        Stream<Method> listed = type.getMethods().stream()
-                .filter(each -> isIdempotent(bean, each))
-                .map(AnnotatedMethod::getJavaMember);
-        Set<ConsumerSignature> all = Stream.concat(listed, ofInterfaces)
-                .map(each -> ConsumerSignature.of(bean, each))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        List<ConsumerSignature> ofSupertypes = type.getMethods().stream()
-                .map(AnnotatedMethod::getJavaMember)
-                .filter(InboxExtension::isCoveredByItsClass)
-                .map(each -> ConsumerSignature.of(bean, each))
-                .filter(each -> !all.contains(each) && IdempotentMethod.suitsTheInbox(each))
-                .distinct()
-                .toList();
-        all.addAll(ofSupertypes);
-        return all.stream()
-                .filter(each -> !ofSupertypes.contains(each) || !isHelperBesideAnother(each, all))
-                .toList();
+    void bean(@Observes ProcessBean<?> found) {
+        addBean(found.getBean());
     }
 
-    /** Two methods without a channel cannot share a name, so one that is not public is taken for a step of a consumer. */
-    private static boolean isHelperBesideAnother(ConsumerSignature method, Set<ConsumerSignature> all) {
-        return !Modifier.isPublic(method.method().getModifiers())
-                && all.stream()
-                        .anyMatch(other -> !other.equals(method)
-                                && other.channels().isEmpty()
-                                && other.idempotentName().equals(method.idempotentName()));
-    }
-
-    private static boolean isCoveredByItsClass(Method method) {
-        return method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method);
-    }
-
-    /** The annotation of the bean's own class covers the methods that it declares, and of the inherited ones only the consumers. */
-    private static boolean isIdempotent(Class<?> bean, AnnotatedMethod<?> annotated) {
-        Method method = annotated.getJavaMember();
-        return annotated.isAnnotationPresent(Idempotent.class)
-                || (method.getDeclaringClass() == bean && isCoveredByItsClass(method))
-                || (annotated.getAnnotations().stream().anyMatch(ConsumerSignature::isIncoming)
-                        && ConsumerSignature.of(bean, method).idempotent().isPresent());
-    }
-
-    private static boolean isBusiness(Method method) {
-        return !Modifier.isPrivate(method.getModifiers())
-                && !Modifier.isStatic(method.getModifiers())
-                && !method.isSynthetic();
-    }
-
-    /** Notes whether the application can change messages on their way from a connector to a method. */
-    void findHooks(@Observes ProcessBean<?> found) {
-        if (found.getBean().getTypes().stream()
-                        .anyMatch(
-                                type -> MESSAGE_HOOK.matcher(type.getTypeName()).matches())
-                && !found.getBean().getBeanClass().getName().startsWith("io.smallrye.")) {
-            customized = true;
-        }
-    }
-
-    void check(@Observes AfterBeanDiscovery discovery) {
-        config = ConfigProvider.getConfig(ApplicationLoader.of(InboxExtension.class));
-        for (ConsumerSignature method : annotations.keySet()) {
-            if (annotations.get(method).stream().anyMatch(each -> each.annotationType() == Dispatched.class)) {
-                attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));
-            } else {
-                attempt(() -> methods.add(IdempotentMethod.of(method)));
-            }
-        }
-        attempt(this::checkConsumers);
-        for (IdempotentMethod method : methods) {
-            for (String channel : method.channels()) {
-                attempt(() -> new IncomingChannel(channel, config)
-                        .check(method, customized)
-                        .forEach(InboxLog::warn));
-            }
-        }
-        attempt(() -> RetentionAdvice.of(config));
-        for (String key : config.getPropertyNames()) {
-            Optional<String> ordered = Setting.INBOX_ORDER.nameIn(key);
-            String consumer = ordered.or(() -> Setting.INBOX_ABORTED_TRANSACTION.nameIn(key))
-                    .orElse(null);
-            if (consumer != null) {
-                InboxSettings settings = new InboxSettings(config);
-                attempt(ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
-                if (!consumers().contains(consumer)
-                        && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
-                    InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
-                            + consumers() + "); it has an effect only on calls of Inbox.process with that name.");
-                }
-            }
-        }
-        problems.forEach(discovery::addDefinitionError);
-    }
-
-    /** Under one name the second method would never get to see what the first has processed. */
-    private void checkConsumers() {
-        Map<String, IdempotentMethod> owners = new HashMap<>();
-        for (IdempotentMethod method : methods) {
-            Set<String> channels = method.channels().isEmpty() ? Set.of("") : method.channels();
-            for (String channel : channels) {
-                IdempotentMethod owner = owners.put(method.consumer() + '\n' + channel, method);
-                if (owner != null && !owner.isInheritedWith(method)) {
-                    throw new OutboxConfigurationException(
-                            "The methods " + name(owner) + " and " + name(method)
-                                    + " are both @Idempotent(\"" + method.consumer()
-                                    + "\"): only one of them would process each event. Give them different names; a bean that inherits the method has to override it for that.");
-                }
-            }
-        }
-    }
-
-    private static String name(IdempotentMethod method) {
-        return method.method().getDeclaringClass().getName()
-                + '.'
-                + method.method().getName();
-    }
-
-    private void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
-        }
-    }
-
-    /**
-     * The consumers that the application's methods name; a getter, since an injected extension is a proxy.
-     *
-     * @return sorted
-     */
-    Collection<String> consumers() {
-        Set<String> consumers = new TreeSet<>(typedConsumers);
-        methods.forEach(method -> consumers.add(method.consumer()));
-        return consumers;
-    }
-
-    /** The names that each consumer had up to release 5, apart from those that a consumer has now. */
-    Map<String, Set<String>> formerNames() {
-        Collection<String> current = consumers();
-        Map<String, Set<String>> names = new HashMap<>();
-        for (ConsumerSignature method : signatures()) {
-            method.formerName()
-                    .filter(former -> !current.contains(former))
-                    .ifPresent(former -> names.computeIfAbsent(
-                                    method.idempotentName().orElseThrow(), any -> new TreeSet<>())
-                            .add(former));
-        }
-        return names;
-    }
-
-    /** All {@code @Idempotent} methods, whoever calls them. */
-    Set<ConsumerSignature> signatures() {
-        return annotations.keySet();
-    }
-
-    /**
-     * The application's configuration, which threads of a connector may not see.
-     *
-     * @return always the same
-     */
-    Config config() {
-        return config;
+    void report(@Observes AfterBeanDiscovery discovery) {
+        check(method -> annotations.getOrDefault(method, List.of()).stream()
+                        .anyMatch(each -> each.annotationType() == Dispatched.class))
+                .forEach(discovery::addDefinitionError);
     }
 }

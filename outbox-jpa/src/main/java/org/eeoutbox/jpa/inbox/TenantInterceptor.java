@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
-import org.eeoutbox.jpa.capture.OutboxExtension;
+import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
@@ -40,7 +40,7 @@ public class TenantInterceptor {
     private Deliveries deliveries;
 
     @Inject
-    private OutboxExtension outbox;
+    private CaptureDeployment outbox;
 
     @Inject
     private Instance<RequestContextController> requests;

@@ -4,7 +4,11 @@ import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +18,20 @@ import org.jspecify.annotations.Nullable;
 public final class HostModule {
     private final Supplier<ModuleResources> factory;
     private final Instance<Object> beans;
+    private final BiFunction<String, String, DataSource> dataSources;
     private volatile @Nullable ModuleResources injected;
 
+    /** On a server, which has its data sources in JNDI. */
     HostModule(Supplier<ModuleResources> factory, Instance<Object> beans) {
+        this(factory, beans, HostModule::lookUp);
+    }
+
+    /** The function takes the arguments of {@link #dataSource}. */
+    public HostModule(
+            Supplier<ModuleResources> factory,
+            Instance<Object> beans,
+            BiFunction<String, String, DataSource> dataSources) {
+        this.dataSources = dataSources;
         this.factory = factory;
         this.beans = beans;
     }
@@ -29,6 +44,25 @@ public final class HostModule {
     /** The registry of the container's transaction manager. */
     public TransactionSynchronizationRegistry registry() {
         return resources().registry();
+    }
+
+    /**
+     * Finds a data source.
+     *
+     * @param origin the setting that names it
+     * @throws OutboxConfigurationException if there is none
+     */
+    public DataSource dataSource(String origin, String name) {
+        return dataSources.apply(origin, name);
+    }
+
+    private static DataSource lookUp(String origin, String name) {
+        try {
+            return InitialContext.doLookup(name);
+        } catch (NamingException | ClassCastException e) {
+            throw new OutboxConfigurationException(
+                    "There is no data source '" + name + "', which " + origin + " names. Create it in the server.", e);
+        }
     }
 
     /** The module's beans, whatever their qualifiers. */

@@ -119,6 +119,15 @@ public class EventClassCausesTest {
         }
     }
 
+    public static class NamedAsItsGetter {
+        @JsonbProperty("open")
+        boolean isOpen;
+
+        public boolean isOpen() {
+            return isOpen;
+        }
+    }
+
     public record Component(@JsonbTransient boolean isBlocked, int id) {}
 
     public record Day(@JsonbDateFormat("yyyy-MM-dd") Date on) {}
@@ -194,6 +203,7 @@ public class EventClassCausesTest {
     @Test
     void annotationsThatTakeEffectCauseNoWarning() {
         assertThat(fire(new Intended())).isEqualTo("{\"total\":0}");
+        assertThat(fire(new NamedAsItsGetter())).isEqualTo("{\"open\":false}");
         assertThat(fire(new Component(true, 1))).isEqualTo("{\"id\":1}");
         assertThat(warnings).isEmpty();
     }

@@ -140,7 +140,8 @@ class PublishedArtifactsIT {
                 .filteredOn(module -> !module.endsWith("-parent"))
                 .containsExactlyInAnyOrderElementsOf(bom);
         assertThat(bom)
-                .filteredOn(module -> !module.equals("outbox-bom"))
+                .filteredOn(module ->
+                        !List.of("outbox-bom", "outbox-netty-alignment").contains(module))
                 .allSatisfy(module -> assertThat(group.resolve(module).resolve(VERSION))
                         .isDirectoryContaining("glob:**-sources.jar")
                         .isDirectoryContaining("glob:**-javadoc.jar"));

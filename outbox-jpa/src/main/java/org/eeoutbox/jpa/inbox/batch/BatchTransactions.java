@@ -5,7 +5,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import java.util.function.Predicate;
 import org.eeoutbox.internal.consumer.SharedTransaction;
-import org.eeoutbox.jpa.capture.OutboxExtension;
+import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
 import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
@@ -27,7 +27,7 @@ public class BatchTransactions {
     private BatchExtension extension;
 
     @Inject
-    private OutboxExtension outbox;
+    private CaptureDeployment outbox;
 
     @Inject
     private OwnTransaction ownTransaction;

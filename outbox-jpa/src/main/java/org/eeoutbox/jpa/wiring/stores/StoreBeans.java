@@ -11,8 +11,6 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -62,11 +60,11 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static JdbcStore defaultStore(StoreSettings config, JdbcStore.Shared shared) {
-        DataSource source = dataSource("jta-data-source", config.dataSource());
+    static JdbcStore defaultStore(StoreSettings config, JdbcStore.Shared shared, HostModule host) {
+        DataSource source = host.dataSource("jta-data-source", config.dataSource());
         Component.DATA_SOURCE.check(source.getClass());
         Schema schema = new Schema(source, config.schema(), config.tables(), config.generation());
-        return new JdbcStore(Tenants.DEFAULT_STORE, schema, StoreBeans::ownRelaySource, shared);
+        return new JdbcStore(Tenants.DEFAULT_STORE, schema, () -> ownRelaySource(host), shared);
     }
 
     @Produces
@@ -141,19 +139,10 @@ public class StoreBeans {
                 System::nanoTime);
     }
 
-    private static Optional<DataSource> ownRelaySource() {
+    private static Optional<DataSource> ownRelaySource(HostModule host) {
         Config config = ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class));
         String key = Setting.RELAY_DATASOURCE.key();
-        return new ConfigReader(config).text(key).map(name -> dataSource(key, name));
-    }
-
-    private static DataSource dataSource(String origin, String name) {
-        try {
-            return InitialContext.doLookup(name);
-        } catch (NamingException | ClassCastException e) {
-            throw new OutboxConfigurationException(
-                    "There is no data source '" + name + "', which " + origin + " names. Create it in the server.", e);
-        }
+        return new ConfigReader(config).text(key).map(name -> host.dataSource(key, name));
     }
 
     /** Triggers the check, whose parameters already need the data source. */

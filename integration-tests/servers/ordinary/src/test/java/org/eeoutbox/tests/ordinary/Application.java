@@ -25,6 +25,9 @@ final class Application {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PACKAGE = Application.class.getPackageName() + ".shop";
 
+    private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
+            + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')";
+
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="shop">
@@ -60,6 +63,10 @@ final class Application {
     final Database database;
     private final boolean batches;
     private final HttpClient client = Http.client();
+
+    /** Whether events go through a broker, so that the outbox is empty before they have taken effect. */
+    boolean behindBroker;
+
     private URI remote;
     private Instant deadline = Instant.now();
 
@@ -125,7 +132,8 @@ final class Application {
     void awaitDrained(String channel) {
         String query =
                 "SELECT id FROM outbox_event WHERE channel = '%1$s' UNION ALL SELECT id FROM outbox_waiting WHERE channel = '%1$s'"
-                        .formatted(channel);
+                                .formatted(channel)
+                        + (behindBroker ? UNPROCESSED.formatted(channel) : "");
         if (!database.rows(query).isEmpty()) {
             await(channel + " of " + name + " drains")
                     .atMost(Duration.ofSeconds(Math.max(

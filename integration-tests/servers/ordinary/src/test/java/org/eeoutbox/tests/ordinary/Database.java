@@ -62,7 +62,7 @@ final class Database {
     void fill() throws IOException, SQLException {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
-            for (String sql : Files.readString(Path.of("src/test/resources/shop.sql"))
+            for (String sql : Files.readString(Path.of("../ordinary/src/test/resources/shop.sql"))
                     .strip()
                     .split(";\\s*+(?!$)", -1)) {
                 statement.execute(sql);

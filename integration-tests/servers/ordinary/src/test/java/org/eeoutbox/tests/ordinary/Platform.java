@@ -43,8 +43,14 @@ abstract class Platform {
         return Postgres.builder().fsync(false).start();
     }
 
+    /** A platform without batches has only the first. */
     List<Application> both() {
         return List.of(singly, batches);
+    }
+
+    /** Whether a channel gets traffic. */
+    boolean serves(Channel channel) {
+        return true;
     }
 
     @BeforeAll
@@ -58,7 +64,7 @@ abstract class Platform {
         for (Application each : both()) {
             each.open(server.uri());
         }
-        sharedCache = batches.hasSharedCache();
+        sharedCache = both().get(both().size() - 1).hasSharedCache();
 
         int start = log().size();
         for (int order = 1; order <= Channel.ORDERS.events; order++) {
@@ -95,7 +101,7 @@ abstract class Platform {
     }
 
     private void fire(List<Channel> channels) {
-        channels.forEach(channel -> both().forEach(each -> each.fire(channel)));
+        channels.stream().filter(this::serves).forEach(channel -> both().forEach(each -> each.fire(channel)));
     }
 
     private void drain(List<Channel> channels) {

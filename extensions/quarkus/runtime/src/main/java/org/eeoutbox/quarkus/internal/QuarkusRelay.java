@@ -1,0 +1,89 @@
+package org.eeoutbox.quarkus.internal;
+
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Singleton;
+import jakarta.persistence.EntityManagerFactory;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.eeoutbox.internal.host.ModuleStart;
+import org.eeoutbox.relay.ejb.RunningNode;
+import org.eeoutbox.relay.ejb.Tick;
+import org.eeoutbox.relay.node.Node;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the {@link Node} with the application, gives it threads and a timer, and stops it, also before a reload in dev mode. */
+@Singleton
+public class QuarkusRelay {
+
+    /** Tells the outbox's beans what a server tells them by initializing the application context. */
+    private record Initialization() {}
+
+    private final QuarkusDiscovery discovery;
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+    /** Retention must not delay the heartbeat, so each has a thread. */
+    private final ScheduledExecutorService timer =
+            Executors.newScheduledThreadPool(2, work -> thread(work, "outbox-timer"));
+
+    private volatile @Nullable Node node;
+
+    QuarkusRelay(QuarkusDiscovery discovery) {
+        this.discovery = discovery;
+    }
+
+    /** Before the application's own observers, which may fire, and before Quarkus's messaging. */
+    void deploy(
+            @Observes @Priority(Integer.MIN_VALUE) StartupEvent event,
+            EntityManagerFactory unit,
+            QuarkusCapture capture,
+            @OutboxOnly Event<Object> initialized) {
+        discovery.deploy(unit);
+        initialized.fire(new Initialization());
+        capture.connect(discovery.capture);
+    }
+
+    /** After the checks of the tables. The last observer, in {@link RunningNode}, starts the consumers. */
+    void start(
+            @Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event,
+            @Any Instance<Object> beans,
+            RunningNode running) {
+        beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
+        Node started = Node.start(discovery.channels, beans, work -> thread(work, "outbox"));
+        node = started;
+        started.tickInterval().ifPresent(interval -> repeat(started::tick, interval, interval));
+        repeat(started::runRetention, Duration.ofSeconds(1), Duration.ofMinutes(1));
+        running.set(started);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The work lets nothing out.
+    private void repeat(Runnable work, Duration first, Duration interval) {
+        timer.scheduleWithFixedDelay(
+                () -> Tick.survive(work), first.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private Thread thread(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setContextClassLoader(loader);
+        // A consumer that hangs must not keep the JVM alive.
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Before the application's own observers, which may close what its consumers use. */
+    void stop(@Observes @Priority(Integer.MIN_VALUE) ShutdownEvent event) {
+        timer.shutdown();
+        Node running = node;
+        if (running != null) {
+            running.stop();
+        }
+        discovery.channels.closeChannels();
+    }
+}

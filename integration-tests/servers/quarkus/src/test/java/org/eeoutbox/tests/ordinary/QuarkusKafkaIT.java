@@ -1,0 +1,82 @@
+package org.eeoutbox.tests.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.tests.ordinary.QuarkusShop.eventually;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.eeoutbox.lab.AppServer;
+import org.eeoutbox.lab.KafkaTopic;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The events go through outbox-kafka, to the broker that Quarkus's own channel uses. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class QuarkusKafkaIT extends ShopEffects {
+
+    /** Without parking, a failure would stop its channel. */
+    private static final List<Channel> FAILING = List.of(Channel.DUPLICATES, Channel.CONFLICTS);
+
+    private QuarkusShop shop;
+
+    @Override
+    AppServer startServer(Path directory, List<Application> applications) throws IOException {
+        List<String> channels = Stream.concat(
+                        Stream.of(Channel.values()).filter(this::serves).map(Channel::id), Stream.of("parcels"))
+                .toList();
+        singly.behindBroker = true;
+        shop = new QuarkusShop(
+                singly.database,
+                channels.stream().map(name -> "mp.messaging.outgoing." + name + ".connector=outbox-kafka"));
+        channels.forEach(name -> shop.kafka.createTopic(name, 2));
+        return shop.create();
+    }
+
+    @Override
+    boolean serves(Channel channel) {
+        return !QuarkusShop.NEED_EJB.contains(channel) && !FAILING.contains(channel);
+    }
+
+    /** The inbox has an event before its observers have run. */
+    @Override
+    void assertMails(Channel channel, String... expected) {
+        eventually().untilAsserted(() -> super.assertMails(channel, expected));
+    }
+
+    @Override
+    List<Application> both() {
+        return List.of(singly);
+    }
+
+    @AfterAll
+    void stopTheShop() {
+        if (shop != null) {
+            shop.close();
+        }
+    }
+
+    @Test
+    void quarkussOwnChannelWorks() {
+        shop.assertThatQuarkussOwnChannelWorks();
+    }
+
+    /** Last, since the next process has an empty mailbox. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void eachEffectHappensOnceAndInOrderAcrossAKill() throws IOException {
+        shop.assertThatEffectsSurviveAKill();
+    }
+
+    @Test
+    void theRecordsHaveTheSourceOfTheActiveProfile() {
+        assertThat(shop.kafka.records("purchases"))
+                .hasSize(Channel.PURCHASES.events)
+                .allSatisfy(
+                        record -> assertThat(KafkaTopic.headers(record)).containsEntry("ce_source", "urn:shop:prod"));
+    }
+}

@@ -1,0 +1,165 @@
+package org.eeoutbox.tests.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.eeoutbox.tests.ordinary.QuarkusShop.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.lab.AppServer;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class QuarkusLocalIT extends ShopFailures {
+
+    private QuarkusShop shop;
+
+    @Override
+    AppServer startServer(Path directory, List<Application> applications) throws IOException {
+        shop = new QuarkusShop(singly.database, Stream.empty());
+        return shop.create();
+    }
+
+    @Override
+    boolean serves(Channel channel) {
+        return !QuarkusShop.NEED_EJB.contains(channel);
+    }
+
+    @Override
+    List<Application> both() {
+        return List.of(singly);
+    }
+
+    @AfterAll
+    void stopTheShop() {
+        if (shop != null) {
+            shop.close();
+        }
+    }
+
+    @Test
+    void quarkussOwnChannelWorks() {
+        shop.assertThatQuarkussOwnChannelWorks();
+    }
+
+    /** Last, since the next process has an empty mailbox. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void eachEffectHappensOnceAndInOrderAcrossAKill() throws IOException {
+        shop.assertThatEffectsSurviveAKill();
+    }
+
+    @Test
+    void aHealthyApplicationGetsNoWarningFromTheOutbox() {
+        assertThat(healthyLog)
+                .anyMatch(line -> line.contains("OUTBOX-200"))
+                .noneMatch(line -> line.matches(".*(WARN|ERROR).*OUTBOX-.*"));
+    }
+
+    @Test
+    void aFailingConsumerHasItsEventParkedWhileTheOtherGoesOn() {
+        shop.call("send", "id=poison,fine&number=1");
+
+        eventually().untilAsserted(() -> {
+            assertThat(shop.database.rows("SELECT channel FROM outbox_quarantine WHERE aggregateid = 'poison'"))
+                    .containsExactly("parcels@customs");
+            assertThat(shop.effects("poison")).containsExactly("carrier 1");
+            assertThat(shop.effects("fine")).containsExactly("carrier 1", "customs 1");
+        });
+    }
+
+    @Test
+    void aPausedConsumerCatchesUpAfterItsResume() throws IOException {
+        OutboxOperations operations = shop.database.operations();
+        int start = shop.process().logText().length();
+        assertThat(operations
+                        .pauseConsumer("parcels", "customs", Intent.because("OPS-1"))
+                        .done())
+                .isTrue();
+        shop.process().awaitLog(start, "OUTBOX-370");
+
+        shop.call("send", "id=paused&number=1");
+
+        eventually().untilAsserted(() -> {
+            assertThat(shop.effects("paused")).containsExactly("carrier 1");
+            assertThat(shop.database.rows("SELECT channel FROM outbox_published WHERE aggregateid = 'paused'"))
+                    .containsExactly("parcels");
+        });
+        operations.resumeConsumer("parcels", "customs", Intent.because("OPS-1"));
+        eventually().untilAsserted(() -> assertThat(shop.effects("paused")).containsExactly("carrier 1", "customs 1"));
+    }
+
+    @Test
+    void aScheduledEventComesWhenItIsDue() {
+        shop.call("remind", "id=later");
+
+        eventually().untilAsserted(() -> assertThat(shop.effects("later")).containsExactly("reminder 1"));
+    }
+
+    @Test
+    void aRejectedEventOfAnObserverBeforeTheCompletionRollsBack() {
+        assertThat(shop.process().post("singly/extras/checkout", "").statusCode())
+                .isEqualTo(500);
+        shop.call("checkout", "id=accepted");
+
+        assertThat(shop.effects("null")).isEmpty();
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.effects("accepted")).containsExactly("carrier 1", "checkout 0", "customs 1"));
+    }
+
+    @Test
+    void healthHasTheThreeChecks() {
+        assertThat(shop.process().get("q/health/live").body())
+                .containsIgnoringWhitespaces("\"name\":\"outbox-relay\",\"status\":\"UP\"");
+        assertThat(shop.process().get("q/health/ready").body())
+                .containsIgnoringWhitespaces(
+                        "\"name\":\"outbox-tables\",\"status\":\"UP\"",
+                        "\"name\":\"outbox-channels\",\"status\":\"UP\"")
+                .doesNotContain("starting");
+    }
+
+    @Test
+    void theMetricsHaveTheNamesOfTheAlerts() throws IOException {
+        List<String> names = Pattern.compile("outbox_[a-z_]+")
+                .matcher(Files.readString(Path.of("../../../docs/operations/alerts.yml"))
+                        .replaceAll("(?m)^ *(#|summary:|description:).*", ""))
+                .results()
+                .map(found -> found.group())
+                .filter(name -> !name.matches("outbox_(cdc|store|incoming|reader).*"))
+                .toList();
+
+        assertThat(shop.process().get("q/metrics").body()).contains(names);
+    }
+
+    @Test
+    void smallRyesConnectorIsRefusedWithTheLineToWrite() {
+        assertThatThrownBy(() -> shop.startAnother("mp.messaging.outgoing.parcels.connector=smallrye-kafka")
+                        .close())
+                .hasMessageContaining("Write 'mp.messaging.outgoing.parcels.connector=outbox-kafka'");
+    }
+
+    @Test
+    void batchesAreRefusedByName() {
+        assertThatThrownBy(() -> shop.startAnother("outbox.consumer.orders.batch-size=50")
+                        .close())
+                .hasMessageContainingAll("does not support batches", "'orders'");
+    }
+
+    @Test
+    void aConsumerThatWouldChangeHandsAfterTheBuildFailsTheStart() {
+        assertThatThrownBy(() -> shop.startAnother("mp.messaging.incoming.news.connector=outbox-kafka")
+                        .close())
+                .hasMessageContaining("extras.News.on");
+    }
+}

@@ -1,0 +1,288 @@
+package org.eeoutbox.relay.channel;
+
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ConfigApi;
+import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.relay.consumer.ConsumerBeans;
+import org.eeoutbox.relay.consumer.ConsumerDiscovery;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerMethod;
+import org.eeoutbox.relay.consumer.ConsumerPlan;
+import org.eeoutbox.relay.consumer.ConsumerRegistry;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.messaging.IgnoredKey;
+import org.eeoutbox.relay.messaging.MessagingDefaults;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.FailureClassifier;
+import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Collects the facts about an application's channels, has them {@linkplain ChannelPlanner planned}, and wires the plan. A host adds
+ * the types, plans, adds the beans, {@linkplain #check checks} and {@linkplain #open opens}, in that order. On a server the host is
+ * {@link ChannelExtension}. Not for use by applications.
+ */
+@NullMarked
+@SuppressWarnings("NullAway.Init") // Each step sets what the later ones read.
+public class ChannelDeployment {
+
+    // Before the fields, some of which need that API.
+    {
+        ConfigApi.require();
+    }
+
+    final ConsumerDiscovery consumers = new ConsumerDiscovery();
+    final MessagingDefaults defaults = new MessagingDefaults();
+    final MessagingEnvironment environment = new MessagingEnvironment();
+
+    private final Set<Outboxed> events = new HashSet<>();
+    private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
+    private final List<OutboxConfigurationException> problems = new CopyOnWriteArrayList<>();
+    private final ChannelUsers users = new ChannelUsers();
+    private final ConfigurationMaps maps = new ConfigurationMaps();
+    private final DirectChannels direct = new DirectChannels(environment);
+    private final List<ChannelSender> senders = new CopyOnWriteArrayList<>();
+
+    /** False in the test kit. */
+    boolean connects = true;
+
+    private DeploymentFacts facts;
+    private DeploymentPlan plan;
+    private ConsumerBeans consumerBeans;
+    private ConsumerWiring wiring;
+    private List<IgnoredKey> ignoredKeys = List.of();
+
+    /** Creates one without facts. */
+    public ChannelDeployment() {}
+
+    /** Notes the event classes that a type is or fires. */
+    public void addEvents(AnnotatedType<?> type) {
+        for (Class<?> eventClass : EventClasses.shownBy(type)) {
+            boolean foreign = ApplicationLoader.isOfAnother(ChannelDeployment.class, eventClass.getClassLoader());
+            (foreign ? eventsOfOtherWars : events).add(eventClass.getAnnotation(Outboxed.class));
+        }
+    }
+
+    /** Notes how a type uses channels, and returns its methods that the outbox could call. Needs the API of Reactive Messaging. */
+    public List<ConsumerMethod> addType(AnnotatedType<?> type) {
+        environment.add(type);
+        users.add(type);
+        return consumers.add(type);
+    }
+
+    /**
+     * Plans for a host that gives the outbox neither emitters nor streams, so that it uses only its own connectors.
+     *
+     * @param besideMessaging whether the host has Reactive Messaging for other channels, and deserializes their payloads itself
+     */
+    public void planWithOwnConnectors(boolean besideMessaging) {
+        if (besideMessaging) {
+            consumers.notePayloadConversion();
+        }
+        accept(planFor(environment.ownConnectorsOnly(besideMessaging)));
+    }
+
+    DeploymentPlan planFor(MessagingSupport messaging) {
+        facts = new DeploymentFacts(
+                ConfigProvider.getConfig(ApplicationLoader.of(ChannelDeployment.class)),
+                Set.copyOf(events),
+                Set.copyOf(eventsOfOtherWars),
+                consumers.facts(),
+                users.byChannel(),
+                messaging);
+        return new ChannelPlanner(facts).plan();
+    }
+
+    void accept(DeploymentPlan chosen) {
+        plan = chosen;
+        problems.addAll(plan.problems());
+        consumerBeans = new ConsumerBeans(plan.consumers());
+        defaults.hide(facts.messaging().directConnectors());
+    }
+
+    /** The plans of the channels whose consumers the outbox calls. */
+    public List<ConsumerPlan> consumerPlans() {
+        return plan.consumers();
+    }
+
+    /** The methods that Reactive Messaging must not serve. That includes a faulty channel's, which the outbox reports. */
+    public Set<ConsumerMethod> takenOver() {
+        return facts.consumers().methods().stream()
+                .filter(method -> method.channels().stream()
+                        .map(plan::channel)
+                        .anyMatch(each ->
+                                each.consumers().isPresent() || each.problem().isPresent()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Notes an enabled bean of any kind. */
+    public void addBean(Bean<?> bean) {
+        maps.add(bean);
+    }
+
+    /** Notes an enabled managed bean. In its type, the methods that are taken over have {@code Dispatched} for {@code Incoming}. */
+    public void addManagedBean(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
+        environment.add(bean);
+        attempt(() -> consumerBeans.add(bean, type, ejb));
+        if (MessagingEnvironment.HAS_API && problems.isEmpty()) {
+            attempt(() -> new UnfedChannels(facts.messaging(), facts.config()).requireFed(type));
+        }
+    }
+
+    /** Returns what must fail the deployment. */
+    public List<OutboxConfigurationException> check() {
+        if (problems.isEmpty()) {
+            attempt(consumerBeans::requireOnePerChannel);
+        }
+        return List.copyOf(problems);
+    }
+
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (OutboxConfigurationException e) {
+            problems.add(e);
+        }
+    }
+
+    /**
+     * Refines the plan, now that beans can be created, and opens the outbox's own connectors.
+     *
+     * @throws OutboxConfigurationException for what could not be seen earlier
+     */
+    public void open(BeanManager beans) {
+        var late = new DeploymentFacts.Late(
+                name -> maps.find(name, beans),
+                defaults.isActive(),
+                consumerBeans::names,
+                RelayLog.CHANNEL_SETTING::log);
+        plan = new ChannelPlanner(facts).refine(plan, late);
+        // The kit cannot know which connector the server will use.
+        plan.notices().stream()
+                .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
+                .forEach(Notice::log);
+        ignoredKeys = new KeyChecks(facts).report(plan, connects);
+        plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
+        if (connects) {
+            direct.open(plan, facts.config(), beans);
+        }
+        wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);
+    }
+
+    /** Closes the channels' connections, after the node has stopped. */
+    public void closeChannels() {
+        senders.forEach(ChannelSender::close);
+    }
+
+    /** What Reactive Messaging is to create its channels from. It lacks those that the outbox has opened itself. */
+    public Config messagingConfig(Config base) {
+        return defaults.viewOf(base);
+    }
+
+    /**
+     * The broker-specific side of a channel.
+     *
+     * @param channel one of {@link #channels()}, or a consumer's own
+     * @return what its binding has returned; empty for a local channel
+     */
+    public Optional<BoundChannel> bound(String channel) {
+        return plan.channel(channel).broker().map(ChannelSettings::bound);
+    }
+
+    /**
+     * Who publishes.
+     *
+     * @return as it is configured
+     */
+    public RelayMode mode() {
+        return plan.mode();
+    }
+
+    /**
+     * The channels to serve.
+     *
+     * @return their names, sorted; empty if the relay is off
+     */
+    public Set<String> channels() {
+        return plan.relayed();
+    }
+
+    /**
+     * How to serve them.
+     *
+     * @return empty if the relay is off
+     */
+    public Optional<RelaySettings> settings() {
+        return plan.relay();
+    }
+
+    /**
+     * The way out.
+     *
+     * @param beans where to find the emitters
+     * @return new destinations for the channels that have a connector
+     */
+    public Destinations destinations(Instance<Object> beans) {
+        Map<String, ChannelSender> opened = new HashMap<>();
+        for (ChannelSettings channel : plan.brokers()) {
+            RelaySettings settings = plan.relay().orElseThrow();
+            ChannelConnector connector = new ChannelConnector(
+                    channel, beans, direct.sink(channel.name()).orElse(null));
+            ConnectorBuffer buffer = new ConnectorBuffer(settings.relay().sendTimeout(), System::nanoTime);
+            opened.put(channel.name(), new ChannelSender(channel, settings.source(), connector, buffer));
+        }
+        senders.addAll(opened.values());
+        return Destinations.of(opened);
+    }
+
+    /** Connects the application's typed consumers. */
+    public ConsumerWiring consumers() {
+        return wiring;
+    }
+
+    /** The keys under {@code mp.messaging} that have no effect. */
+    public List<IgnoredKey> ignoredKeys() {
+        return ignoredKeys;
+    }
+
+    /** Whether a channel is delivered in process. */
+    public boolean isLocal(String channel) {
+        return plan.channel(channel).isLocal();
+    }
+
+    /** All typed and local consumers. */
+    public ConsumerRegistry registry(Instance<Object> beans) {
+        return wiring.registry(beans);
+    }
+
+    /**
+     * Whose fault a failed send is.
+     *
+     * @param beans where to find the application's own rules
+     * @return those, and then what is known of brokers
+     */
+    public FailureClassifier classifier(Instance<Object> beans) {
+        Instance<FailureClassifier> own = beans.select(FailureClassifier.class);
+        return (event, cause) -> bound(event.channel())
+                .map(broker -> new BrokerFailures(broker).classify(own, event, cause))
+                .orElseGet(() -> BrokerFailures.byApplication(own, event, cause));
+    }
+}

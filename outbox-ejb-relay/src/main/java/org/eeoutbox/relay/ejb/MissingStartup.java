@@ -1,0 +1,62 @@
+package org.eeoutbox.relay.ejb;
+
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.eeoutbox.relay.RelayLog;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Notifies the outbox's own observers of {@link Startup} in a container that does not fire it, where no consumer would ever be called.
+ * CDI fires that event directly after the application context is initialized. Thread-safe.
+ */
+@NullMarked
+@ApplicationScoped
+class MissingStartup {
+
+    static final long PATIENCE_NANOS = 3_000_000_000L;
+
+    private static final String OWN_CLASSES = "org[.]eeoutbox[.](jpa|relay|jms)[.].*";
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    BeanManager beans;
+
+    private final AtomicBoolean started = new AtomicBoolean();
+    private volatile OptionalLong initializedAt = OptionalLong.empty();
+
+    void initialized(@Observes @Priority(Integer.MAX_VALUE) @Initialized(ApplicationScoped.class) Object context) {
+        initializedAt = OptionalLong.of(System.nanoTime());
+    }
+
+    void started(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+        started.set(true);
+    }
+
+    /** It is too late to fail the deployment, so a check that fails is logged. */
+    void replaceIfOverdue(long now) {
+        if (initializedAt.isEmpty() || now - initializedAt.getAsLong() < PATIENCE_NANOS || started.getAndSet(true)) {
+            return;
+        }
+        RelayLog.NO_STARTUP.log();
+        Startup event = new Startup();
+        beans.resolveObserverMethods(event).stream()
+                .filter(observer -> isOwn(observer.getBeanClass()))
+                .sorted(Comparator.comparingInt(ObserverMethod::getPriority))
+                .forEach(observer -> Tick.survive(() -> observer.notify(event)));
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        return type.getName().matches(OWN_CLASSES)
+                && !ApplicationLoader.isOfAnother(MissingStartup.class, type.getClassLoader());
+    }
+}

@@ -1,0 +1,234 @@
+package org.eeoutbox.jpa.capture;
+
+import jakarta.enterprise.inject.InjectionException;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.CDI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.spi.MappedEvent;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application's event classes, marked or mapped, and the settings of capture. A host adds the types, {@linkplain #check checks},
+ * and then passes on every event that is fired. On a server the host is {@link OutboxExtension}. Not for use by applications.
+ */
+@NullMarked
+@SuppressWarnings("NullAway.Init") // The check sets what the beans read.
+public class CaptureDeployment {
+
+    static final System.Logger LOG = Log.named("org.eeoutbox.capture");
+
+    private static final long LONGEST_START_SECONDS = 60;
+
+    private final Set<Class<?>> eventClasses = new LinkedHashSet<>();
+    private final List<EventType> types = new ArrayList<>();
+    private final List<OutboxConfigurationException> problems = new ArrayList<>();
+    private final RefusedEvents refusedEvents = new RefusedEvents();
+    private EventTypes eventTypes;
+    private CaptureConfig captureConfig;
+    private Optional<ReaderSettings> reader = Optional.empty();
+    private PersistenceUnit persistenceUnit;
+    private Optional<String> otherUnit = Optional.empty();
+    private final CountDownLatch served = new CountDownLatch(1);
+    private volatile @Nullable Capture capture;
+
+    /** Creates one without event classes. */
+    public CaptureDeployment() {}
+
+    /** Notes the event classes that a type is or fires. */
+    public void addType(AnnotatedType<?> type) {
+        eventClasses.addAll(EventClasses.shownBy(type));
+    }
+
+    /** Reads the classes, the configuration and the outbox's persistence unit, and returns what must fail the deployment. */
+    public List<OutboxConfigurationException> check(Supplier<PersistenceUnit> unit) {
+        ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
+        Config config = ConfigProvider.getConfig(loader);
+        KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
+        for (Class<?> eventClass : eventClasses) {
+            attempt(() -> types.add(EventType.of(eventClass, config)));
+        }
+        attempt(() -> {
+            for (MappedEvent mapped : MappedEvent.all(config)) {
+                attempt(() -> types.add(EventType.of(mapped, loader, config)));
+            }
+            captureConfig = CaptureConfig.read(
+                    config, types.stream().map(EventType::channel).collect(Collectors.toSet()));
+        });
+        if (problems.isEmpty()) {
+            attempt(() -> Payloads.sensitiveClasses(config, loader));
+        }
+        attempt(() -> reader = ReaderSettings.read(config));
+        attempt(() -> {
+            persistenceUnit = unit.get();
+            otherUnit = PersistenceUnit.other(loader);
+        });
+        if (problems.isEmpty()) {
+            eventTypes = new EventTypes(types, config);
+        }
+        return List.copyOf(problems);
+    }
+
+    /**
+     * Captures an event if its class is one of the outbox's.
+     *
+     * @param ours whether this outbox is in charge of the code that has fired; asked only for such a class
+     */
+    public void fired(Object event, boolean async, BooleanSupplier ours) {
+        type(event, ours).ifPresent(type -> {
+            if (async) {
+                capture(type).fireAsync(type);
+            } else {
+                capture(type).fire(event, type);
+            }
+        });
+    }
+
+    private Optional<EventType> type(Object event, BooleanSupplier ours) {
+        try {
+            return eventTypes.of(event).filter(type -> ours.getAsBoolean());
+        } catch (OutboxException e) {
+            if (!ours.getAsBoolean()) {
+                return Optional.empty();
+            }
+            throw refusedEvents.add(e);
+        }
+    }
+
+    private Capture capture(EventType type) {
+        awaitStart();
+        Capture ready = capture;
+        return ready == null ? early(type) : ready;
+    }
+
+    /**
+     * Lets a thread that is none of the container's wait until the application has started: Reactive Messaging may deliver
+     * before, and WildFly finds the resources of the outbox's beans on its own threads only.
+     */
+    public void awaitStart() {
+        if (capture != null || isOfContainer()) {
+            return;
+        }
+        try {
+            served.await(LONGEST_START_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isOfContainer() {
+        try {
+            return InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry") != null;
+        } catch (NamingException e) {
+            return false;
+        }
+    }
+
+    /** Open Liberty starts singletons before it tells observers that the application has begun. */
+    private Capture early(EventType type) {
+        try {
+            return CDI.current().select(Capture.class).get();
+        } catch (IllegalStateException | InjectionException e) {
+            throw refusedEvents.add(new OutboxConfigurationException(
+                    "The event " + type.type() + " was fired before the outbox had started. Fire it in an observer of"
+                            + " jakarta.enterprise.event.Startup, or later.",
+                    e));
+        }
+    }
+
+    /**
+     * Takes the bean that the observers call. The extension cannot look it up: on Payara, its bean manager does not see
+     * the beans of its own archive.
+     */
+    void serve(Capture bean) {
+        capture = bean;
+        served.countDown();
+    }
+
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (OutboxConfigurationException e) {
+            problems.add(e);
+        }
+    }
+
+    /**
+     * The configuration of capture; a getter, since an injected one may be a proxy.
+     *
+     * @return the configuration
+     */
+    CaptureConfig captureConfig() {
+        return captureConfig;
+    }
+
+    /**
+     * By what an external reader reads.
+     *
+     * @return empty unless one publishes
+     */
+    Optional<ReaderSettings> reader() {
+        return reader;
+    }
+
+    /**
+     * The classes of events that were found.
+     *
+     * @return what is known of each
+     */
+    List<EventType> types() {
+        return List.copyOf(types);
+    }
+
+    /** The type that captures events of a class; empty if there is none. */
+    Optional<EventType> typeOf(Class<?> eventClass) {
+        return eventTypes.ofClass(eventClass);
+    }
+
+    /**
+     * The persistence unit that the outbox is a part of.
+     *
+     * @return the unit
+     */
+    PersistenceUnit persistenceUnit() {
+        return persistenceUnit;
+    }
+
+    /**
+     * Finds out whether the application has a JTA unit besides the outbox's.
+     *
+     * @return the name of one
+     */
+    public Optional<String> otherUnit() {
+        return otherUnit;
+    }
+
+    /**
+     * What was refused so far.
+     *
+     * @return always the same
+     */
+    RefusedEvents refusedEvents() {
+        return refusedEvents;
+    }
+}
