@@ -48,7 +48,7 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
             // A loopback falls back to the server's connector if ours is missing, which is then the real cause.
             if (outgoing(channel)
                     .value(CONNECTOR)
-                    .filter(MessagingEnvironment::isOwn)
+                    .filter(connector -> messaging.ownConnectorsOnly() || MessagingEnvironment.isOwn(connector))
                     .isPresent()) {
                 requireOutgoing(channel);
             }

@@ -25,6 +25,7 @@ public class QuarkusResources {
     @Produces
     @Singleton
     static HostModule host(@Any Instance<Object> beans, EntityManager em, TransactionSynchronizationRegistry registry) {
+        TransactionSynchronizationRegistry flushing = new FlushingRegistry(registry, em);
         ModuleResources resources = new ModuleResources() {
             @Override
             public EntityManager entityManager() {
@@ -33,7 +34,7 @@ public class QuarkusResources {
 
             @Override
             public TransactionSynchronizationRegistry registry() {
-                return registry;
+                return flushing;
             }
         };
         return new HostModule(() -> resources, beans, QuarkusResources::dataSource);

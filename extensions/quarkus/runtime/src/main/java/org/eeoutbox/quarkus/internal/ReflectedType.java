@@ -28,7 +28,11 @@ import org.eeoutbox.spi.EventClasses;
 /** A class of the application as CDI describes it, since Quarkus keeps no such description. Immutable. */
 public final class ReflectedType<X> extends ReflectedElement implements AnnotatedType<X> {
 
-    private static final Annotation DISPATCHED = new AnnotationLiteral<Dispatched>() {};
+    private static final class DispatchedLiteral extends AnnotationLiteral<Dispatched> implements Dispatched {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private static final Annotation DISPATCHED = new DispatchedLiteral();
 
     private final Class<X> javaClass;
     private final Set<Method> dispatched;

@@ -73,6 +73,11 @@ class QuarkusKafkaIT extends ShopEffects {
     }
 
     @Test
+    void theIncomingChannelsHaveTheirMetrics() {
+        assertThat(shop.process().get("q/metrics").body()).contains("outbox_consumer_receiving{", "outbox_consumer_records_lost_total{");
+    }
+
+    @Test
     void theRecordsHaveTheSourceOfTheActiveProfile() {
         assertThat(shop.kafka.records("purchases"))
                 .hasSize(Channel.PURCHASES.events)

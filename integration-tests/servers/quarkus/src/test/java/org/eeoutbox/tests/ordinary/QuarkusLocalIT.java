@@ -60,10 +60,10 @@ class QuarkusLocalIT extends ShopFailures {
     }
 
     @Test
-    void aHealthyApplicationGetsNoWarningFromTheOutbox() {
+    void aHealthyApplicationLogsNoWarning() {
         assertThat(healthyLog)
                 .anyMatch(line -> line.contains("OUTBOX-200"))
-                .noneMatch(line -> line.matches(".*(WARN|ERROR).*OUTBOX-.*"));
+                .noneMatch(line -> line.matches(".*(WARN|ERROR).*(eeoutbox|agroal|hibernate|arjuna).*"));
     }
 
     @Test
@@ -136,7 +136,8 @@ class QuarkusLocalIT extends ShopFailures {
                         .replaceAll("(?m)^ *(#|summary:|description:).*", ""))
                 .results()
                 .map(found -> found.group())
-                .filter(name -> !name.matches("outbox_(cdc|store|incoming|reader).*"))
+                // These need a replication slot, or a broker's channel.
+                .filter(name -> !name.matches("outbox_(log_retained_bytes|consumer_receiving|consumer_records_lost_total)"))
                 .toList();
 
         assertThat(shop.process().get("q/metrics").body()).contains(names);
