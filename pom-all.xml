@@ -37,6 +37,7 @@
     <module>integration-tests/servers/quickstart</module>
     <module>integration-tests/servers/quickstart-local</module>
     <module>integration-tests/servers/tenants</module>
+    <module>integration-tests/servers/tomee</module>
     <module>integration-tests/servers/wildfly</module>
     <module>examples</module>
     <module>benchmarks/app</module>

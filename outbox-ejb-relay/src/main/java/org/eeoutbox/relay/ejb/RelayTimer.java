@@ -50,6 +50,13 @@ public abstract class RelayTimer {
     @Resource(lookup = "java:comp/DefaultContextService")
     private ContextService contexts;
 
+    // TomEE leaves the two above null. It creates its default resources for references that name none.
+    @Resource
+    private ManagedThreadFactory unnamedThreads;
+
+    @Resource
+    private ContextService unnamedContexts;
+
     @Resource
     private TimerService timers;
 
@@ -62,7 +69,9 @@ public abstract class RelayTimer {
     @PostConstruct
     void start() {
         beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
-        node = Node.start(plan, beans, new ManagedThreads(threads, contexts));
+        ManagedThreads host = new ManagedThreads(
+                threads == null ? unnamedThreads : threads, contexts == null ? unnamedContexts : contexts);
+        node = Node.start(plan, beans, host);
         try {
             node.tickInterval().ifPresent(interval -> repeat(HEARTBEAT, interval, interval));
             repeat(RETENTION, Duration.ofSeconds(1), Duration.ofMinutes(1));

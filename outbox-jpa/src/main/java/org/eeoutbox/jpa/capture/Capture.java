@@ -22,6 +22,7 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.QualifiedId;
@@ -111,12 +112,19 @@ public class Capture implements Outbox {
      * @throws OutboxConfigurationException if it belongs to another one
      */
     void checkUnit(PersistenceUnit unit) {
-        // Not in the try: this may ask Hibernate's tenant resolver, which may throw anything without a tenant.
-        Metamodel metamodel = em.getMetamodel();
+        Metamodel metamodel;
+        try {
+            metamodel = em.getMetamodel();
+        } catch (RuntimeException e) {
+            // This may also have asked Hibernate's tenant resolver, which may throw anything without a tenant.
+            Causes.of(e).forEach(cause -> unit.refuseOpenJpa(cause, e));
+            throw e;
+        }
         Component.PROVIDER.check(metamodel.getClass());
         try {
             metamodel.entity(EventRow.class);
         } catch (IllegalArgumentException e) {
+            unit.refuseOpenJpa(metamodel, e);
             throw new OutboxConfigurationException(
                     "The EntityManager of the outbox does not belong to the persistence unit '" + unit.name()
                             + "'. Map the persistence-context-ref 'outbox/em' to that unit in WEB-INF/web.xml.",

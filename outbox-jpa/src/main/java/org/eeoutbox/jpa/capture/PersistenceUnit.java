@@ -62,6 +62,17 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                 .findFirst();
     }
 
+    /** Explains a failure to use the unit, if the provider's exception or metamodel shows that it is OpenJPA. */
+    void refuseOpenJpa(Object ofProvider, RuntimeException failure) {
+        if (ofProvider.getClass().getName().startsWith("org.apache.openjpa.")) {
+            throw new OutboxConfigurationException(
+                    "The persistence unit '" + name + "' runs on OpenJPA, which cannot read the outbox's mapping file."
+                            + " Add EclipseLink to the server, and write"
+                            + " <provider>org.eclipse.persistence.jpa.PersistenceProvider</provider> into the unit.",
+                    failure);
+        }
+    }
+
     private static boolean includesOutbox(Element unit) {
         return texts(unit, "mapping-file").contains(MAPPING_FILE);
     }

@@ -60,6 +60,12 @@ public final class HostModule {
         try {
             return InitialContext.doLookup(name);
         } catch (NamingException | ClassCastException e) {
+            try {
+                // On TomEE a persistence unit names its data source by the resource's id.
+                return InitialContext.doLookup("openejb:Resource/" + name);
+            } catch (NamingException | RuntimeException anotherServer) {
+                // The first failure is the one to report.
+            }
             throw new OutboxConfigurationException(
                     "There is no data source '" + name + "', which " + origin + " names. Create it in the server.", e);
         }
