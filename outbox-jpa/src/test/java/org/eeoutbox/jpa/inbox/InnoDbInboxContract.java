@@ -66,7 +66,7 @@ abstract class InnoDbInboxContract extends InboxContract {
 
     @Test
     void theUpgradeNotesFindPublishedEventsWithoutAKey() throws Exception {
-        String notes = Files.readString(Path.of("../docs/upgrading/release-5.md"));
+        String notes = Files.readString(Path.of("../compatibility/upgrading/release-5.md"));
         int start = notes.indexOf("SELECT p.id, p.aggregatetype");
         try (Connection connection = dataSource().getConnection()) {
             boolean mySql = connection.getMetaData().getDatabaseProductName().equals("MySQL");

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UpgradePagesIT {
 
     private static final String DBA = "dba";
-    private static final Path PAGES = Path.of("../../docs/upgrading");
+    private static final Path PAGES = Path.of("../../compatibility/upgrading");
+    private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
     private static final String NEWEST = "release-7.md";
     private static final Path JARS = Path.of("../../compatibility/jars");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
@@ -113,7 +114,7 @@ class UpgradePagesIT {
         assertThat(shop.published()).containsExactly(pending);
         assertThat(blocks).as("blocks that the test did not run").isEmpty();
 
-        open("../upgrading.md");
+        open(GENERAL_STEPS);
         blocks.removeIf(block -> !block.startsWith("SELECT"));
         assertThat(database.sql(OPERATOR, blocks.remove()))
                 .isEqualTo(database.sql("SELECT channel, published_at FROM outbox_published"));
@@ -240,7 +241,11 @@ class UpgradePagesIT {
     }
 
     private void open(String page) throws IOException {
-        BLOCK.matcher(Files.readString(PAGES.resolve(page)))
+        open(PAGES.resolve(page));
+    }
+
+    private void open(Path page) throws IOException {
+        BLOCK.matcher(Files.readString(page))
                 .results()
                 .forEach(block -> blocks.add(block.group(1).strip()));
     }

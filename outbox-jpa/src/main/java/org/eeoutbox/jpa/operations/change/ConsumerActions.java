@@ -86,7 +86,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 .collect(joining(", "));
         return "No node has reported a consumer '" + consumer + "' of the channel '" + channel + "'. "
                 + (known.isEmpty()
-                        ? "Nodes of release 6 report theirs to the default store, within a minute of a migration. If you"
+                        ? "Nodes report their consumers to the default store, within a minute of a migration. If you"
                                 + " use the roles, run the SQL from 'outboxctl schema print --roles' again."
                         : "Known consumers: " + known + ".");
     }

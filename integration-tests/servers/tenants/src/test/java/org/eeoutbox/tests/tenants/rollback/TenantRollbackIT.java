@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TenantRollbackIT {
 
-    private static final String FROM_5 = "upgrading/release-5.md";
-    private static final String FROM_4 = "upgrading/release-4.md";
+    private static final String FROM_5 = "compatibility/upgrading/release-5.md";
+    private static final String FROM_4 = "compatibility/upgrading/release-4.md";
     private static final List<String> ACTIVE = List.of("acme", "globex");
 
     private static final String EFFECTS = "SELECT format('%s as %s on %s', note, tenant, release) FROM effect";
@@ -49,7 +49,7 @@ class TenantRollbackIT {
             throws IOException, SQLException {
         shop = new Installation(directory);
         shop.sql(SHARED, "INSERT INTO tenant VALUES ('acme'), ('globex'), ('sandbox'), ('initech'), ('hooli')");
-        shop.sql(SHARED, block("tenants.md", "CREATE FUNCTION"));
+        shop.sql(SHARED, block("docs/tenants.md", "CREATE FUNCTION"));
         shop.sql(SHARED, "SET app.tenant = 'acme'; INSERT INTO account (id, balance) VALUES (1, 0)");
         shop.deploy(5, SHARED);
 
@@ -123,7 +123,7 @@ class TenantRollbackIT {
         assertThat(shop.sql(SHARED, tenants)).containsExactlyInAnyOrder("acme", "initech", "hooli", "umbrella");
 
         shop.outboxctl(SHARED, block(FROM_5, "outboxctl erase-tenant"));
-        shop.outboxctl("sandbox", block("tenants/database.md", "outboxctl erase-tenant"));
+        shop.outboxctl("sandbox", block("docs/tenants/database.md", "outboxctl erase-tenant"));
         shop.stopAllNodes();
         shop.deploy(4, SHARED);
     }
@@ -262,7 +262,7 @@ class TenantRollbackIT {
     /** The page's first code block that begins so. */
     private static String block(String page, String start) throws IOException {
         return Pattern.compile("(?s)```\\w+\\R(.*?)```")
-                .matcher(Files.readString(Path.of("../../../docs", page)))
+                .matcher(Files.readString(Path.of("../../..", page)))
                 .results()
                 .map(block -> block.group(1).strip())
                 .filter(block -> block.startsWith(start))
