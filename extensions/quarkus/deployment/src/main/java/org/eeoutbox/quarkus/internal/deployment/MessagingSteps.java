@@ -36,11 +36,13 @@ public class MessagingSteps {
     @BuildStep
     AnnotationsTransformerBuildItem hideConnectors() {
         return new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
+                // After Quarkus has bound the interceptor with which it adds an operator to a connector's streams.
+                .priority(0)
                 .whenAnyMatch(CONNECTOR)
                 .whenClass(type -> type.name().toString().startsWith("org.eeoutbox."))
                 .transform(type -> {
                     Type own = Type.create(type.declaration().asClass().name(), Type.Kind.CLASS);
-                    type.remove(each -> each.name().equals(CONNECTOR));
+                    type.remove(each -> each.name().equals(CONNECTOR) || each.name().toString().startsWith("io.quarkus."));
                     type.add(AnnotationInstance.builder(Typed.class)
                             .value(new Type[] {own})
                             .build());
