@@ -90,6 +90,11 @@
       </dependency>
       <dependency>
         <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-connector-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
         <artifactId>outbox-console</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.eeoutbox.internal.support.ReceiveLoop;
 import org.reactivestreams.Subscription;
 
 /** Connects Reactive Messaging channels to JMS queues and topics. Wiring a channel does no I/O. Thread-safe. */

@@ -14,7 +14,7 @@ import javax.naming.Context;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.connector.AggregateGate;
-import org.eeoutbox.internal.connector.AttributeReader;
+import org.eeoutbox.internal.support.AttributeReader;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.connector.HeaderValues;
+import org.eeoutbox.internal.support.HeaderValues;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;

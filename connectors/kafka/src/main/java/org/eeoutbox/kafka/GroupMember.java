@@ -21,7 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.connector.Receiver;
+import org.eeoutbox.internal.support.Receiver;
 
 /**
  * One Kafka consumer, from joining its group to leaving it. It never runs a subscriber's code, so it keeps polling however long

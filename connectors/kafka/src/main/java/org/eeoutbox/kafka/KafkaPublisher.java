@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.eeoutbox.internal.connector.AttributeReader;
+import org.eeoutbox.internal.support.AttributeReader;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.SendBatch;
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.connector.AttributeReader;
+import org.eeoutbox.internal.support.AttributeReader;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /** The producer properties of one channel. Immutable; not a record, whose {@code toString} would show passwords. */

@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.connector.AttributeReader;
+import org.eeoutbox.internal.support.AttributeReader;
 import org.jspecify.annotations.Nullable;
 
 /** The validated attributes of an incoming channel. Immutable; not a record, whose {@code toString} would show passwords. */

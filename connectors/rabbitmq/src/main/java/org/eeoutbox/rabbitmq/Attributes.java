@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.connector.AttributeReader;
+import org.eeoutbox.internal.support.AttributeReader;
 
 /** A channel's configuration, for both the binding and the connector. Errors omit values, which may be credentials. */
 final class Attributes extends AttributeReader {

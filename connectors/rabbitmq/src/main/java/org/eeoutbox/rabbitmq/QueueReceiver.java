@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.AggregateGate;
-import org.eeoutbox.internal.connector.ReceiveLoop;
-import org.eeoutbox.internal.connector.Receiver;
+import org.eeoutbox.internal.support.ReceiveLoop;
+import org.eeoutbox.internal.support.Receiver;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.connector.ReceiveLoop;
+import org.eeoutbox.internal.support.ReceiveLoop;
 import org.reactivestreams.Subscription;
 
 /** Publishes the outbox's events to RabbitMQ, and consumes queues. Wiring needs no broker. Thread-safe. */

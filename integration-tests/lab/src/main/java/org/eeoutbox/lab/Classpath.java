@@ -23,6 +23,15 @@ public final class Classpath {
         }
     }
 
+    /**
+     * The jar that each of the outbox's connectors depends on.
+     *
+     * @return for an archive that is assembled without Maven
+     */
+    public static Path connectorSupport() {
+        return jar("org.eeoutbox.internal.support.ReceiveLoop");
+    }
+
     static Path of(Class<?> type) {
         try {
             return Path.of(

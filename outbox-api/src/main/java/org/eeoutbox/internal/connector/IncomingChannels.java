@@ -143,8 +143,8 @@ public final class IncomingChannels {
     }
 
     /**
-     * Replaces the channels whose consumers all wait for an operator. Their loops {@linkplain Receiver#canHoldMessages may
-     * disconnect} meanwhile.
+     * Replaces the channels whose consumers all wait for an operator. Their loops may
+     * disconnect meanwhile.
      *
      * @param channels also those of other connectors, and those that are not registered yet
      */

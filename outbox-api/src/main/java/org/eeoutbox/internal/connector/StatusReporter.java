@@ -12,7 +12,7 @@ import org.eeoutbox.internal.connector.IncomingStatus.Partition;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 
 /**
- * The status of one {@link ReceiveLoop}. Only a client's evidence makes it "receiving": neither an opened client nor a
+ * The status of one connector's receive loop. Only a client's evidence makes it "receiving": neither an opened client nor a
  * fetch without an exception does. A client that hangs cannot report, so a long silence counts as a failure. Thread-safe.
  */
 public final class StatusReporter {
@@ -132,40 +132,59 @@ public final class StatusReporter {
         return Optional.ofNullable(lags.get(partition));
     }
 
-    boolean isPaused() {
+    /**
+     * Finds out whether the channel waits for an operator.
+     *
+     * @return true while all its consumers are paused
+     */
+    public boolean isPaused() {
         return channels.isPaused(channel);
     }
 
     /** As with a missing topic, the node is not at fault and stays ready. */
-    synchronized void disconnectedForPause() {
+    public synchronized void disconnectedForPause() {
         waiting = false;
         awaitsTopic(
                 "An operator has paused a consumer. The messages stay in the broker until it is resumed.",
                 Duration.ZERO);
     }
 
-    synchronized void started() {
+    /** The loop begins to wait for the broker. */
+    public synchronized void started() {
         waiting = true;
         waitingSince = nanoClock.getAsLong();
     }
 
-    synchronized void callBegins() {
+    /** The loop calls its client, which may not answer. */
+    public synchronized void callBegins() {
         if (state != State.STARTING) {
             started();
         }
     }
 
-    synchronized void clientClosed() {
+    /** The loop has closed its client. */
+    public synchronized void clientClosed() {
         lags = Map.of();
         waiting = state == State.STARTING;
     }
 
-    synchronized void stopped(String cause, boolean restart) {
+    /**
+     * The loop has ended.
+     *
+     * @param cause for operators
+     * @param restart whether only a restart of the application makes the channel receive again
+     */
+    public synchronized void stopped(String cause, boolean restart) {
         needsRestart |= restart;
         enter(State.STOPPED, cause, Duration.ZERO);
     }
 
-    synchronized boolean isStopped() {
+    /**
+     * Finds out whether the loop has ended.
+     *
+     * @return true after {@link #stopped}
+     */
+    public synchronized boolean isStopped() {
         return state == State.STOPPED;
     }
 

@@ -1,4 +1,4 @@
-/** What the outbox's own connectors have in common. Not API. */
+/** What the outbox's own connectors and the relay know of each other. Not API. */
 @NullMarked
 package org.eeoutbox.internal.connector;
 

@@ -16,9 +16,9 @@ public enum BrokerKind {
     KAFKA("Kafka", ""),
     JMS(
             "Artemis",
-            "outbox-jms|artemis-(jakarta-client|core-client|commons|selector)|netty-.*"
+            "outbox-jms|outbox-connector-support|artemis-(jakarta-client|core-client|commons|selector)|netty-.*"
                     + "|commons-(beanutils|collections|logging)"),
-    RABBITMQ("RabbitMQ", "outbox-rabbitmq|amqp-client");
+    RABBITMQ("RabbitMQ", "outbox-rabbitmq|outbox-connector-support|amqp-client");
 
     private final String product;
 

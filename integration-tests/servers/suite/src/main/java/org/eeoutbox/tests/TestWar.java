@@ -218,8 +218,7 @@ public final class TestWar {
         if (!connector.equals("outbox-kafka")) {
             throw new IllegalStateException(KAFKA + " takes outbox-kafka or server, not '" + connector + "'");
         }
-        archive.addAsLibrary(
-                Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile());
+        archive.addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
         String prefix = "mp.messaging.outgoing." + channel + ".";
         return config(prefix + "connector", connector)
                 .config(prefix + "topic", topic)

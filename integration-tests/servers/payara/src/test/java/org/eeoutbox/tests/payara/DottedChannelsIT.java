@@ -53,8 +53,7 @@ class DottedChannelsIT {
                 .config("mp.messaging.outgoing.shop.refunds.security-protocol", "SSL")
                 .config("mp.messaging.incoming.shop.refunds-loopback.connector", "outbox-kafka")
                 .build()
-                .addAsLibrary(
-                        Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile());
+                .addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
     }
 
     @Test

@@ -24,7 +24,7 @@ class MissingRelayIT {
 
     private static final String UNIT = "META-INF/persistence.xml";
     private static final String OF_JPA = "(outbox-(api|jpa)|uuid-creator).*";
-    private static final String OF_KAFKA = "(outbox-kafka|kafka-clients|slf4j).*";
+    private static final String OF_KAFKA = "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*";
     private static final String MESSAGING_API = "(microprofile-)?reactive-.*";
 
     @AutoClose
@@ -50,7 +50,7 @@ class MissingRelayIT {
 
     @Test
     void soIsAnotherConnector() throws Exception {
-        War war = shop("").withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitConnector"))
+        War war = shop("").withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitConnector")).withLibrary(Classpath.connectorSupport())
                 .withLibrary(Classpath.jar("com.rabbitmq.client.Connection"));
 
         assertThat(warningsOf(war)).singleElement().asString().contains("the connector ");

@@ -55,8 +55,7 @@ class ForeignRecordsIT {
                     .config("outbox.consumer." + channel + ".on-failure", "park");
         }
         return war.build()
-                .addAsLibrary(
-                        Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile());
+                .addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.eeoutbox.internal.connector;
+package org.eeoutbox.internal.support;
 
 import java.lang.System.Logger.Level;
 import java.time.DateTimeException;

@@ -1,4 +1,4 @@
-package org.eeoutbox.internal.connector;
+package org.eeoutbox.internal.support;
 
 import org.jspecify.annotations.Nullable;
 

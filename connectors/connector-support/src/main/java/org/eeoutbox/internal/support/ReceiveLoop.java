@@ -1,5 +1,8 @@
-package org.eeoutbox.internal.connector;
+package org.eeoutbox.internal.support;
 
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.StatusReporter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -9,7 +12,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.eeoutbox.internal.connector.Receiver.Recovery;
+import org.eeoutbox.internal.support.Receiver.Recovery;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,12 @@
-package org.eeoutbox.internal.connector;
+package org.eeoutbox.internal.support;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.connector.StatusReporter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
