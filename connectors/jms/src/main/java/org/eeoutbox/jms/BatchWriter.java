@@ -20,7 +20,7 @@ import org.eeoutbox.spi.FailureClassifier.Trouble;
 final class BatchWriter implements SendQueue.Writer {
 
     /** Messages that share a transaction. An isolated one has been in a transaction whose commit failed. */
-    private record Part(List<Send> sends, boolean isolated) {}
+    private record Part(List<JmsSend> sends, boolean isolated) {}
 
     private final JmsSettings settings;
     private final JmsClient client;
@@ -34,13 +34,13 @@ final class BatchWriter implements SendQueue.Writer {
     }
 
     @Override
-    public void write(List<Send> batch) {
+    public void write(List<JmsSend> batch) {
         add(batch, false);
         while (!parts.isEmpty()) {
             Part part = parts.remove();
             part.sends.removeIf(send -> send.expire(nanoClock.getAsLong()));
             if (!part.sends.isEmpty() && send(part) && commit(part)) {
-                part.sends.forEach(Send::ack);
+                part.sends.forEach(JmsSend::ack);
             }
         }
     }
@@ -57,7 +57,7 @@ final class BatchWriter implements SendQueue.Writer {
             // JTA hides why a commit failed. Outside a transaction, Artemis accepts a duplicate and drops it.
             Session session = part.isolated ? client.beginWithoutJta() : client.begin();
             Map<String, MessageProducer> producers = new HashMap<>();
-            for (Send send : part.sends) {
+            for (JmsSend send : part.sends) {
                 current++;
                 producer(session, send.event().destination(), producers)
                         .send(send.event().toMessage(session, settings.text));
@@ -117,8 +117,8 @@ final class BatchWriter implements SendQueue.Writer {
             return;
         }
         part.sends.get(index).nack(failure);
-        List<Send> later = new ArrayList<>();
-        for (Send send : part.sends.subList(index + 1, part.sends.size())) {
+        List<JmsSend> later = new ArrayList<>();
+        for (JmsSend send : part.sends.subList(index + 1, part.sends.size())) {
             if (failure.trouble() == Trouble.DESTINATION
                     && send.event().destination().equals(destination)) {
                 send.nack(failure);
@@ -130,13 +130,13 @@ final class BatchWriter implements SendQueue.Writer {
         add(later, false);
     }
 
-    private void nackAll(List<Send> current, JmsFailure failure) {
+    private void nackAll(List<JmsSend> current, JmsFailure failure) {
         current.forEach(send -> send.nack(failure));
         parts.forEach(part -> part.sends.forEach(send -> send.nack(failure)));
         parts.clear();
     }
 
-    private void add(List<Send> sends, boolean isolated) {
+    private void add(List<JmsSend> sends, boolean isolated) {
         parts.add(new Part(new ArrayList<>(sends), isolated));
     }
 }

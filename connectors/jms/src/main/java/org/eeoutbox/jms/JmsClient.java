@@ -18,8 +18,8 @@ final class JmsClient {
 
     private final JmsSettings settings;
     private @Nullable Provider provider;
-    private @Nullable Transactions transactions;
-    private @Nullable Transactions logged;
+    private @Nullable SessionTransactions transactions;
+    private @Nullable SessionTransactions logged;
     private @Nullable UserTransaction jta;
     private @Nullable Connection connection;
     private @Nullable Session session;
@@ -30,29 +30,29 @@ final class JmsClient {
     }
 
     /** Call it between transactions. It connects if the factory is pooled and has not been examined since a reset. */
-    Transactions transactions() throws Exception {
+    SessionTransactions transactions() throws Exception {
         if (transactions == null) {
-            transactions = provider().isManaged() ? examinePool() : Transactions.LOCAL;
+            transactions = provider().isManaged() ? examinePool() : SessionTransactions.LOCAL;
         }
         return transactions;
     }
 
-    private Transactions examinePool() throws Exception {
+    private SessionTransactions examinePool() throws Exception {
         beginJta();
         try {
             connection = provider().connect();
-            return Transactions.of(connection);
+            return SessionTransactions.of(connection);
         } finally {
             rollBackAndDisconnect();
         }
     }
 
     Session begin() throws Exception {
-        Transactions kind = transactions();
+        SessionTransactions kind = transactions();
         if (provider().isManaged()) {
             beginJta();
         }
-        return open(kind, kind == Transactions.LOCAL);
+        return open(kind, kind == SessionTransactions.LOCAL);
     }
 
     /** With a pooled factory, each send is then committed before it returns. */
@@ -67,7 +67,7 @@ final class JmsClient {
         jta = transaction;
     }
 
-    private Session open(Transactions kind, boolean local) throws JMSException {
+    private Session open(SessionTransactions kind, boolean local) throws JMSException {
         if (session == null) {
             connection = provider().connect();
             session = connection.createSession(local, local ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);

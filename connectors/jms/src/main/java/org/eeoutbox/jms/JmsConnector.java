@@ -126,7 +126,7 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
 
     private static boolean lacksTransactions(JmsSettings settings) {
         try {
-            return new JmsClient(settings).transactions() == Transactions.NONE;
+            return new JmsClient(settings).transactions() == SessionTransactions.NONE;
         } catch (Exception reportedByTheReceiver) {
             return false;
         }

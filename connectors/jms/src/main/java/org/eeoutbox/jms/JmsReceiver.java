@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
-import org.eeoutbox.internal.support.Receiver;
+import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Receives an incoming channel's messages. Their acks commit; a nack rolls back, which leaves redelivery and dead letters
  * to the broker. It polls, because servers forbid message listeners. Thread-safe.
  */
-final class JmsReceiver implements Receiver<ReceivedMessage>, ReceiveTransaction {
+final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTransaction {
 
     private static final long POLL_MILLIS = 500;
     private static final long BUSY_POLL_MILLIS = 100;
@@ -147,7 +147,7 @@ final class JmsReceiver implements Receiver<ReceivedMessage>, ReceiveTransaction
         }
 
         private Uncommitted begin() throws Exception {
-            if (client.transactions() == Transactions.NONE) {
+            if (client.transactions() == SessionTransactions.NONE) {
                 throw settings.withoutTransactions();
             }
             subscribe(client.begin());

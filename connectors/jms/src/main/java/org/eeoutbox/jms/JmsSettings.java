@@ -128,7 +128,7 @@ final class JmsSettings extends AttributeReader {
                 describe.apply(attribute) + " is " + given + "; it must be " + rule + ".");
     }
 
-    /** For an incoming channel whose factory has {@link Transactions#NONE}. */
+    /** For an incoming channel whose factory has {@link SessionTransactions#NONE}. */
     OutboxConfigurationException withoutTransactions() {
         return new OutboxConfigurationException(describe.apply("connection-factory") + " is '" + factory
                 + "', which has no transactions: it would ack each message before its consumer has run. Use a factory"

@@ -24,7 +24,7 @@ final class SendQueue implements Subscriber<Message<?>> {
 
     /** Acks or nacks every message of a batch. It reconnects if it is used after {@code close}. */
     interface Writer {
-        void write(List<Send> batch);
+        void write(List<JmsSend> batch);
 
         void close();
     }
@@ -37,7 +37,7 @@ final class SendQueue implements Subscriber<Message<?>> {
     private final Writer writer;
     private final Duration timeout;
     private final LongSupplier nanoClock;
-    private final Deque<Send> queue = new ArrayDeque<>();
+    private final Deque<JmsSend> queue = new ArrayDeque<>();
     private volatile @Nullable Thread thread;
     private boolean closed;
 
@@ -62,7 +62,7 @@ final class SendQueue implements Subscriber<Message<?>> {
         long now = nanoClock.getAsLong();
         remove(send -> now - send.deadline() > 0).forEach(send -> send.expire(now));
         try {
-            add(new Send(message, event, now + timeout.toNanos()));
+            add(new JmsSend(message, event, now + timeout.toNanos()));
         } catch (RuntimeException e) {
             message.nack(stopped(e));
         }
@@ -92,7 +92,7 @@ final class SendQueue implements Subscriber<Message<?>> {
     }
 
     /** The thread starts here to inherit the relay's context; during wiring the application's is incomplete. */
-    private synchronized void add(Send send) {
+    private synchronized void add(JmsSend send) {
         if (closed) {
             throw new IllegalStateException("The channel is closed.");
         }
@@ -104,8 +104,8 @@ final class SendQueue implements Subscriber<Message<?>> {
         notifyAll();
     }
 
-    private synchronized List<Send> remove(Predicate<Send> leading) {
-        List<Send> removed = new ArrayList<>();
+    private synchronized List<JmsSend> remove(Predicate<JmsSend> leading) {
+        List<JmsSend> removed = new ArrayList<>();
         while (!queue.isEmpty() && leading.test(queue.element())) {
             removed.add(queue.remove());
         }
@@ -113,11 +113,11 @@ final class SendQueue implements Subscriber<Message<?>> {
     }
 
     /** Empty once the channel is closed. */
-    private synchronized List<Send> nextBatch() throws InterruptedException {
+    private synchronized List<JmsSend> nextBatch() throws InterruptedException {
         while (queue.isEmpty() && !closed) {
             wait();
         }
-        List<Send> batch = new ArrayList<>();
+        List<JmsSend> batch = new ArrayList<>();
         long bytes = 0;
         while (!queue.isEmpty() && batch.size() < MAX_MESSAGES && bytes < MAX_BYTES) {
             bytes += queue.element().event().content().payloadSize();
@@ -128,7 +128,7 @@ final class SendQueue implements Subscriber<Message<?>> {
 
     private void run() {
         try {
-            for (List<Send> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
+            for (List<JmsSend> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
                 try {
                     writer.write(batch);
                 } catch (RuntimeException | Error e) {

@@ -25,7 +25,7 @@ class SendQueueTest implements SendQueue.Writer {
     private final SendQueue queue = new SendQueue(this, Duration.ofSeconds(30), clock::get);
 
     @Override
-    public void write(List<Send> batch) {
+    public void write(List<JmsSend> batch) {
         batches.add(batch.size());
         unblocked.join();
     }

@@ -85,14 +85,14 @@ final class Commits {
         committed = Map.of();
     }
 
-    void commitIfDue(Partitions partitions) {
+    void commitIfDue(OwnedPartitions partitions) {
         long now = clock.getAsLong();
         boolean renews = now - sentAt >= Math.min(RENEWAL_NANOS, leaseNanos / 4);
         if (awaitsResponse ? now - sentAt < leaseNanos : !renews && now - sentAt < intervalNanos) {
             return;
         }
         List<Partition> owned = partitions.all();
-        Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(owned);
+        Map<TopicPartition, OffsetAndMetadata> offsets = OwnedPartitions.offsets(owned);
         if (!enabled || offsets.isEmpty() || (!renews && offsets.equals(committed))) {
             return;
         }
@@ -156,7 +156,7 @@ final class Commits {
      * too, and a retry could commit their offsets into a new topic of the same name.
      */
     void commitLast(List<Partition> partitions) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = Partitions.offsets(partitions);
+        Map<TopicPartition, OffsetAndMetadata> offsets = OwnedPartitions.offsets(partitions);
         if (!enabled || committed.entrySet().containsAll(offsets.entrySet())) {
             return;
         }

@@ -21,14 +21,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.support.Receiver;
+import org.eeoutbox.internal.support.BrokerReceiver;
 
 /**
  * One Kafka consumer, from joining its group to leaving it. It never runs a subscriber's code, so it keeps polling however long
  * a call takes, and pauses the partitions that are full. A channel without a group takes all partitions. Confined to the
  * polling thread.
  */
-final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
+final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Client {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -47,7 +47,7 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
 
     private final Consumer<byte[], byte[]> consumer;
     private final ReceiverSettings settings;
-    private final Partitions partitions;
+    private final OwnedPartitions partitions;
     private final ReceiverState state;
     private final Messages messages;
     private final Runnable wake;
@@ -211,12 +211,12 @@ final class GroupMember implements ConsumerRebalanceListener, Receiver.Client {
                 partition.contacted(System.nanoTime());
             }
             for (ConsumerRecord<byte[], byte[]> record : records.records(id)) {
-                if (partition == null || taken >= Partitions.POLL_BYTES) {
+                if (partition == null || taken >= OwnedPartitions.POLL_BYTES) {
                     consumer.seek(id, record.offset());
                     reached.remove(id);
                     break;
                 }
-                long bytes = Partitions.bytesOf(record);
+                long bytes = OwnedPartitions.bytesOf(record);
                 taken += bytes;
                 if (!messages.accept(record, partition, bytes)) {
                     readAgain(id, record.offset());

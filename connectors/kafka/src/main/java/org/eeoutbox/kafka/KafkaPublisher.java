@@ -34,14 +34,14 @@ final class KafkaPublisher implements AutoCloseable {
     private static final long STOP_MILLIS = 5_000;
     private static final System.Logger LOGGER = Log.named("org.eeoutbox.kafka");
 
-    private final BlockingQueue<Submission> queue = new LinkedBlockingQueue<>();
+    private final BlockingQueue<SubmittedRecords> queue = new LinkedBlockingQueue<>();
     private final Thread thread;
     private final long timeoutMillis;
     private boolean started;
     private volatile boolean closed;
 
     // Confined to the thread.
-    private final Queue<Submission> inFlight = new ArrayDeque<>();
+    private final Queue<SubmittedRecords> inFlight = new ArrayDeque<>();
     private final KafkaBatchSize batchSize;
     private ProducerSettings settings;
     private @Nullable OrderedProducer producer;
@@ -60,13 +60,13 @@ final class KafkaPublisher implements AutoCloseable {
 
     /** Never blocks. The thread starts with the first send, so that a failed deployment leaves none behind. */
     void publish(SendBatch batch) {
-        Submission submission = new Submission(batch);
+        SubmittedRecords submission = new SubmittedRecords(batch);
         if (!enqueue(submission)) {
             submission.nackPending(new IOException("The Kafka connector is closed."));
         }
     }
 
-    private synchronized boolean enqueue(Submission submission) {
+    private synchronized boolean enqueue(SubmittedRecords submission) {
         if (!closed && !started) {
             thread.start();
             started = true;
@@ -94,7 +94,7 @@ final class KafkaPublisher implements AutoCloseable {
     }
 
     private void step() throws InterruptedException {
-        Submission next =
+        SubmittedRecords next =
                 inFlight.isEmpty() ? queue.take() : queue.poll(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         if (producer != null && producer.isStopped()) {
             discardProducer();
@@ -112,7 +112,7 @@ final class KafkaPublisher implements AutoCloseable {
         }
     }
 
-    private void send(Submission submission) {
+    private void send(SubmittedRecords submission) {
         if (expire(submission)) {
             return;
         }
@@ -126,7 +126,7 @@ final class KafkaPublisher implements AutoCloseable {
         } catch (KafkaException e) {
             Throwable cause = producer != null ? e : creationFailure(e);
             // Each of those that have queued up meanwhile would block as long.
-            List<Submission> sameTopic = queue.stream()
+            List<SubmittedRecords> sameTopic = queue.stream()
                     .filter(each -> each.topic().equals(submission.topic()))
                     .toList();
             queue.removeAll(Set.copyOf(sameTopic));
@@ -149,7 +149,7 @@ final class KafkaPublisher implements AutoCloseable {
 
     /** The client expires nothing while it waits for a producer id. */
     private void checkProgress() {
-        inFlight.removeIf(Submission::isDone);
+        inFlight.removeIf(SubmittedRecords::isDone);
         if (producer == null || inFlight.isEmpty()) {
             return;
         }
@@ -160,7 +160,7 @@ final class KafkaPublisher implements AutoCloseable {
         }
     }
 
-    private boolean expire(Submission submission) {
+    private boolean expire(SubmittedRecords submission) {
         boolean overdue = submission.isOlderThan(timeoutMillis);
         if (overdue) {
             submission.nackPending(new TimeoutException("Kafka has not acked within " + timeoutMillis + " ms."));

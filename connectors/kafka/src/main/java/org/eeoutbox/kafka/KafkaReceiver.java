@@ -5,14 +5,14 @@ import java.util.concurrent.ThreadFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.support.ReceiveLoop;
-import org.eeoutbox.internal.support.Receiver;
+import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.connector.StatusReporter;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /** Kafka's part of one subscriber's receive loop. It holds what outlives a failed consumer. */
-final class KafkaReceiver implements Receiver<ReceivedRecord> {
+final class KafkaReceiver implements BrokerReceiver<ReceivedRecord> {
 
     private final Positions.Channel channel;
     private final ReceiverState state;
@@ -21,7 +21,7 @@ final class KafkaReceiver implements Receiver<ReceivedRecord> {
 
     private KafkaReceiver(ReceiverSettings settings, StatusReporter status, ThreadFactory threads) {
         this.channel = new Positions.Channel(
-                settings, new Partitions(), new TopicIds(settings.channel()), status, new HashMap<>());
+                settings, new OwnedPartitions(), new TopicIds(settings.channel()), status, new HashMap<>());
         this.state = new ReceiverState(settings, channel.partitions(), status, System::nanoTime);
         this.messages = new Messages(settings, queue, state, threads);
     }

@@ -60,7 +60,7 @@ final class OrderedProducer {
      *
      * @throws KafkaException if the topic's metadata is unavailable; nothing was sent
      */
-    void send(Submission submission) {
+    void send(SubmittedRecords submission) {
         int partitions = partitionCount(submission.topic());
         int[] successors = submission.successors();
         Integer[] pinned = new Integer[successors.length];
@@ -112,7 +112,7 @@ final class OrderedProducer {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the outcome.
-    private void append(Submission submission, int index, ProducerRecord<String, byte[]> record, boolean hasSuccessor) {
+    private void append(SubmittedRecords submission, int index, ProducerRecord<String, byte[]> record, boolean hasSuccessor) {
         try {
             client.send(record, (metadata, failure) -> {
                 if (failure == null) {
@@ -135,7 +135,7 @@ final class OrderedProducer {
         }
     }
 
-    private static void rejected(Submission submission, int index, Exception failure) {
+    private static void rejected(SubmittedRecords submission, int index, Exception failure) {
         submission.nack(index, failure);
         if (failure instanceof TimeoutException) {
             // The buffer is full or the topic is gone, so each further record would block as long.
@@ -150,7 +150,7 @@ final class OrderedProducer {
      * sequence numbers, and the broker would reject the partition's next batch as out of order. Expiry may be the only sign
      * of a broken client, and kafka-clients 3.9 reuses the buffer of an expired batch that it has yet to write to the socket.
      */
-    private void failed(Submission submission, int index, Exception failure, boolean hasSuccessor) {
+    private void failed(SubmittedRecords submission, int index, Exception failure, boolean hasSuccessor) {
         boolean aborted = isGeneric(failure) && (stopped || submission.records().size() > 1);
         try {
             if ((hasSuccessor || failure instanceof RetriableException) && !closedInCallback) {

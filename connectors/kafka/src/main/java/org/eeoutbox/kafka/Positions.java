@@ -31,7 +31,7 @@ final class Positions {
     /** What outlives one consumer. */
     record Channel(
             ReceiverSettings settings,
-            Partitions partitions,
+            OwnedPartitions partitions,
             TopicIds topics,
             StatusReporter status,
             Map<TopicPartition, Former> former) {}

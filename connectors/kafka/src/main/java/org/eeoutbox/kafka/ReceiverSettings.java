@@ -175,7 +175,7 @@ final class ReceiverSettings extends AttributeReader {
         all.put("auto.commit.interval.ms", "1000");
         // The client decompresses all records of a poll before the connector can count their bytes.
         all.put("max.poll.records", "100");
-        all.put("fetch.max.bytes", Long.toString(Partitions.POLL_BYTES));
+        all.put("fetch.max.bytes", Long.toString(OwnedPartitions.POLL_BYTES));
         // By default it takes five minutes to find a new partition, or a pattern's new topic.
         all.put("metadata.max.age.ms", "5000");
         all.put(OFFSET_RESET, group().isPresent() ? "latest" : "earliest");

@@ -21,8 +21,8 @@ import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.eeoutbox.internal.connector.IncomingStatus;
-import org.eeoutbox.internal.support.Receiver.Failure;
-import org.eeoutbox.internal.support.Receiver.Recovery;
+import org.eeoutbox.internal.support.BrokerReceiver.Failure;
+import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
@@ -49,7 +49,7 @@ final class ReceiverState {
     private static final String CHECK = "check the brokers, 'bootstrap.servers' and 'security.protocol'.";
 
     private final ReceiverSettings settings;
-    private final Partitions partitions;
+    private final OwnedPartitions partitions;
     private final StatusReporter status;
     private final LongSupplier clock;
     private final LogLimiter limiter;
@@ -59,7 +59,7 @@ final class ReceiverState {
     private long answeredAt;
     private long missingSince;
 
-    ReceiverState(ReceiverSettings settings, Partitions partitions, StatusReporter status, LongSupplier clock) {
+    ReceiverState(ReceiverSettings settings, OwnedPartitions partitions, StatusReporter status, LongSupplier clock) {
         this.settings = settings;
         this.partitions = partitions;
         this.status = status;
@@ -170,7 +170,7 @@ final class ReceiverState {
         }
         if (joined
                 && (!settings.commitsOffsets()
-                        || Partitions.offsets(partitions.all()).isEmpty())) {
+                        || OwnedPartitions.offsets(partitions.all()).isEmpty())) {
             return Optional.empty();
         }
         Throwable cause = commits.failure();

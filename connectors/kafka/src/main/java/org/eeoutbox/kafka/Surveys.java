@@ -71,7 +71,7 @@ final class Surveys implements AutoCloseable {
     }
 
     /** Returns each finished survey once, and begins one when it is due. */
-    Optional<Survey> poll(Partitions owned) {
+    Optional<Survey> poll(OwnedPartitions owned) {
         long now = clock.getAsLong();
         if (running == null && (hurried || now - dueAt >= 0)) {
             hurried = false;

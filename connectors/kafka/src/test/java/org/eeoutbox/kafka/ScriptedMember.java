@@ -43,7 +43,7 @@ final class ScriptedMember {
         }
     };
 
-    final Partitions partitions = new Partitions();
+    final OwnedPartitions partitions = new OwnedPartitions();
     final StatusReporter status;
     final Positions positions;
     final Commits commits;

@@ -20,19 +20,19 @@ final class ConfirmChannel {
 
     private final Channel channel;
     private final String exchange;
-    private final Consumer<Send> sendAgain;
-    private final NavigableMap<Long, Send> unconfirmed = new TreeMap<>();
+    private final Consumer<RabbitSend> sendAgain;
+    private final NavigableMap<Long, RabbitSend> unconfirmed = new TreeMap<>();
     private volatile int largestConfirmed;
     private boolean closed;
 
-    private ConfirmChannel(Channel channel, String exchange, Consumer<Send> sendAgain) {
+    private ConfirmChannel(Channel channel, String exchange, Consumer<RabbitSend> sendAgain) {
         this.channel = channel;
         this.exchange = exchange;
         this.sendAgain = sendAgain;
     }
 
     /** {@code sendAgain} puts a send at the head of the publisher's queue. */
-    static ConfirmChannel open(BrokerConnection connection, String exchange, Consumer<Send> sendAgain)
+    static ConfirmChannel open(BrokerConnection connection, String exchange, Consumer<RabbitSend> sendAgain)
             throws IOException {
         Channel channel = connection.openChannel();
         ConfirmChannel confirms = new ConfirmChannel(channel, exchange, sendAgain);
@@ -53,7 +53,7 @@ final class ConfirmChannel {
         return largestConfirmed;
     }
 
-    void publish(Send send) throws IOException, InterruptedException {
+    void publish(RabbitSend send) throws IOException, InterruptedException {
         long tag = channel.getNextPublishSeqNo();
         synchronized (this) {
             if (closed) {
@@ -88,7 +88,7 @@ final class ConfirmChannel {
 
     /** A return has no tag. The broker then acks the message, which is too late to count. */
     private void returned(String messageId) {
-        List<Send> sends;
+        List<RabbitSend> sends;
         synchronized (this) {
             sends = unconfirmed.values().stream()
                     .filter(send -> send.publication.properties.getMessageId().equals(messageId))
@@ -102,7 +102,7 @@ final class ConfirmChannel {
 
     private void acked(long tag, boolean multiple) {
         int largest = largestConfirmed;
-        for (Send send : remove(tag, multiple)) {
+        for (RabbitSend send : remove(tag, multiple)) {
             largest = Math.max(largest, send.publication.body.length);
             send.result.complete(null);
         }
@@ -119,7 +119,7 @@ final class ConfirmChannel {
     /** The broker does not say which message made it close the channel. Only one that was alone gets the blame. */
     private void closed(ShutdownSignalException cause) {
         Trouble trouble = Replies.classify(cause);
-        List<Send> sends;
+        List<RabbitSend> sends;
         synchronized (this) {
             closed = true;
             sends = remove(Long.MAX_VALUE, true);
@@ -129,21 +129,21 @@ final class ConfirmChannel {
             return;
         }
         Collections.reverse(sends);
-        for (Send send : sends) {
+        for (RabbitSend send : sends) {
             send.suspect = true;
             sendAgain.accept(send);
         }
     }
 
-    private synchronized List<Send> remove(long tag, boolean andEarlier) {
-        Map<Long, Send> range = unconfirmed.subMap(andEarlier ? 0 : tag, true, tag, true);
-        List<Send> sends = new ArrayList<>(range.values());
+    private synchronized List<RabbitSend> remove(long tag, boolean andEarlier) {
+        Map<Long, RabbitSend> range = unconfirmed.subMap(andEarlier ? 0 : tag, true, tag, true);
+        List<RabbitSend> sends = new ArrayList<>(range.values());
         range.clear();
         notifyAll();
         return sends;
     }
 
-    private String route(Send send) {
+    private String route(RabbitSend send) {
         return "the routing key '" + send.publication.routingKey + "' on the exchange '" + exchange + "'";
     }
 }

@@ -60,8 +60,8 @@ final class ExchangeMarker {
         if (!wanted || placed) {
             return;
         }
-        if (!Attributes.isShort(name)) {
-            giveUp("the name is longer than " + Attributes.MAX_NAME_BYTES + " bytes");
+        if (!RabbitAttributes.isShort(name)) {
+            giveUp("the name is longer than " + RabbitAttributes.MAX_NAME_BYTES + " bytes");
             return;
         }
         boolean declared = false;

@@ -29,7 +29,7 @@ final class Publication {
         this.properties = new AMQP.BasicProperties.Builder()
                 .deliveryMode(PERSISTENT)
                 .messageId(event.id().toString())
-                .type(Attributes.isShort(message.type()) ? message.type() : null)
+                .type(RabbitAttributes.isShort(message.type()) ? message.type() : null)
                 .timestamp(Date.from(event.occurredAt()))
                 .contentType(payload.isPresent() ? message.contentType() : null)
                 .headers(headers)

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeoutException;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.internal.support.ReceiveLoop;
-import org.eeoutbox.internal.support.Receiver;
+import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.jspecify.annotations.Nullable;
 
 /** Receives from one queue. The broker pushes its messages, and each ack goes back at once. Thread-safe. */
-final class QueueReceiver implements Receiver<ReceivedMessage> {
+final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
 
     static final int PREFETCH = 100;
 
@@ -39,16 +39,16 @@ final class QueueReceiver implements Receiver<ReceivedMessage> {
 
     /** A validated incoming channel. */
     record Source(
-            String channel, Connections connections, Topology.BoundQueue queue, int prefetch, boolean holdsSuccessors) {
+            String channel, RabbitConnections connections, Topology.BoundQueue queue, int prefetch, boolean holdsSuccessors) {
 
-        static Source of(Attributes attributes) {
+        static Source of(RabbitAttributes attributes) {
             String strategy =
                     attributes.text("failure-strategy").orElse("requeue").toLowerCase(Locale.ROOT);
             attributes.check(
                     "failure-strategy", Set.of("requeue", "reject").contains(strategy), "'requeue' or 'reject'");
             return new Source(
                     attributes.channel(),
-                    new Connections(attributes),
+                    new RabbitConnections(attributes),
                     Topology.BoundQueue.of(attributes, strategy.equals("reject")),
                     attributes.unsignedShort("prefetch", PREFETCH),
                     attributes.flag(AggregateGate.ATTRIBUTE, false) && !strategy.equals("reject"));

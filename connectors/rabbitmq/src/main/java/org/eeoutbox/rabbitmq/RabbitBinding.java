@@ -30,13 +30,13 @@ public final class RabbitBinding implements BrokerBinding {
 
     @Override
     public Optional<KnownAttributes> knownAttributes(String connector, Map<String, String> configured) {
-        Set<String> names = Set.copyOf(Attributes.KNOWN);
+        Set<String> names = Set.copyOf(RabbitAttributes.KNOWN);
         return Optional.of(new KnownAttributes(names, names, true));
     }
 
     @Override
     public BoundChannel bind(ChannelAttributes channel) {
-        Attributes attributes = new Attributes(channel.channel(), channel::value);
+        RabbitAttributes attributes = new RabbitAttributes(channel.channel(), channel::value);
         String exchange = Topology.Exchange.of(attributes).name();
         attributes.check("exchange.name", !exchange.contains("{"), "a fixed name; put the template into 'routing-key'");
         String attribute = Stream.of(DestinationTemplate.ATTRIBUTE, ROUTING_KEY, "default-routing-key")
@@ -46,9 +46,9 @@ public final class RabbitBinding implements BrokerBinding {
         DestinationTemplate routingKey = channel.value(attribute).isEmpty() && !exchange.isEmpty()
                 ? DestinationTemplate.parse("{aggregateType}")
                 : DestinationTemplate.of(channel, attribute, channel.channel());
-        attributes.check(attribute, Attributes.isShort(routingKey.fixedText()), "at most 255 bytes long");
+        attributes.check(attribute, RabbitAttributes.isShort(routingKey.fixedText()), "at most 255 bytes long");
         return new RabbitChannel(
-                Endpoint.of(attributes),
+                RabbitEndpoint.of(attributes),
                 exchange,
                 routingKey,
                 attributes.confirmTimeout().plus(RabbitPublisher.TIMEOUT_CHECK));

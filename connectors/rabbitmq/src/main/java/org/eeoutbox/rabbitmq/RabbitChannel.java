@@ -10,7 +10,7 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.TcpProbe;
 
 /** The relay's view of one outgoing channel. */
-record RabbitChannel(Endpoint endpoint, String exchange, DestinationTemplate routingKey, Duration deliveryTimeout)
+record RabbitChannel(RabbitEndpoint endpoint, String exchange, DestinationTemplate routingKey, Duration deliveryTimeout)
         implements BoundChannel {
 
     @Override

@@ -37,7 +37,7 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
 
     @Override
     public PublisherBuilder<? extends Message<?>> getPublisherBuilder(Config config) {
-        QueueReceiver.Source source = QueueReceiver.Source.of(Attributes.of(config));
+        QueueReceiver.Source source = QueueReceiver.Source.of(RabbitAttributes.of(config));
         sources.add(source);
         return ReactiveStreams.<Message<byte[]>>fromPublisher(subscriber -> {
             ReceiveLoop<ReceivedMessage> loop = new ReceiveLoop<>(
@@ -69,8 +69,8 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
     /** Demand is unbounded, because the relay limits its sends in flight. */
     @Override
     public SubscriberBuilder<? extends Message<?>, Void> getSubscriberBuilder(Config config) {
-        Attributes attributes = Attributes.of(config);
-        Connections connections = new Connections(attributes);
+        RabbitAttributes attributes = RabbitAttributes.of(config);
+        RabbitConnections connections = new RabbitConnections(attributes);
         Topology.Exchange exchange = Topology.Exchange.of(attributes);
         RabbitPublisher publisher = new RabbitPublisher(
                 connections,
@@ -82,7 +82,7 @@ public class RabbitConnector implements IncomingConnectorFactory, OutgoingConnec
     }
 
     /** If another queue is bound already, the application's own consumers would miss what precedes their binding. */
-    private Topology withOwnQueues(Topology.Exchange exchange, Endpoint endpoint) {
+    private Topology withOwnQueues(Topology.Exchange exchange, RabbitEndpoint endpoint) {
         return connection -> {
             exchange.declare(connection);
             for (QueueReceiver.Source source : sources) {

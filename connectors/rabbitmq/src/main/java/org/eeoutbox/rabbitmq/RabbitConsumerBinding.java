@@ -75,7 +75,7 @@ public final class RabbitConsumerBinding implements ConsumerBinding {
 
     /** No further queue can be bound to it. */
     private static boolean usesDefaultExchange(Settings channel) {
-        return Topology.Exchange.of(new Attributes(channel.name(), name -> value(channel, name)))
+        return Topology.Exchange.of(new RabbitAttributes(channel.name(), name -> value(channel, name)))
                 .name()
                 .isEmpty();
     }

@@ -29,18 +29,18 @@ final class RabbitPublisher {
     /** Bodies up to this size are presumed to be within the broker's limit, which a client cannot query. */
     private static final int SMALL_BYTES = 64 * 1024;
 
-    private final Connections connections;
+    private final RabbitConnections connections;
     private final String exchange;
     private final Topology topology;
     private final Duration timeout;
-    private final BlockingDeque<Send> queue = new LinkedBlockingDeque<>();
-    private final Set<Send> unfinished = ConcurrentHashMap.newKeySet();
+    private final BlockingDeque<RabbitSend> queue = new LinkedBlockingDeque<>();
+    private final Set<RabbitSend> unfinished = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService threads;
     private volatile @Nullable BrokerConnection connection;
     private @Nullable ConfirmChannel channel;
     private boolean started;
 
-    RabbitPublisher(Connections connections, String exchange, Topology topology, Duration timeout) {
+    RabbitPublisher(RabbitConnections connections, String exchange, Topology topology, Duration timeout) {
         this.connections = connections;
         this.exchange = exchange;
         this.topology = topology;
@@ -50,7 +50,7 @@ final class RabbitPublisher {
 
     /** Never blocks. */
     CompletionStage<Void> publish(Publication publication) {
-        Send send = new Send(publication);
+        RabbitSend send = new RabbitSend(publication);
         Optional<String> blocked = blocked();
         if (blocked.isPresent() || !enqueue(send)) {
             send.fail(Trouble.CHANNEL, blocked.orElse("The connector is closed."));
@@ -60,7 +60,7 @@ final class RabbitPublisher {
 
     /** Threads start with the first send, so that a failed deployment leaves none behind. */
     @SuppressWarnings("FutureReturnValueIgnored") // The check ends with its executor.
-    private synchronized boolean enqueue(Send send) {
+    private synchronized boolean enqueue(RabbitSend send) {
         if (threads.isShutdown()) {
             return false;
         }
@@ -80,7 +80,7 @@ final class RabbitPublisher {
             } catch (InterruptedException e) {
                 // Only close() ends this thread.
             } catch (IOException | TimeoutException | RuntimeException | Error e) {
-                List<Send> affected = List.copyOf(unfinished);
+                List<RabbitSend> affected = List.copyOf(unfinished);
                 current().ifPresent(BrokerConnection::close);
                 fail(affected, "Cannot publish to " + connections.endpoint() + ": " + Replies.describe(e));
             }
@@ -89,7 +89,7 @@ final class RabbitPublisher {
     }
 
     /** A message that may close the channel is sent alone. Otherwise the confirms of others would be lost with it. */
-    private void write(Send send) throws IOException, TimeoutException, InterruptedException {
+    private void write(RabbitSend send) throws IOException, TimeoutException, InterruptedException {
         ConfirmChannel open = openChannel();
         boolean alone = send.suspect || send.publication.body.length > Math.max(SMALL_BYTES, open.largestConfirmed());
         if (alone) {
@@ -120,7 +120,7 @@ final class RabbitPublisher {
     /** A blocked connection is kept: each new one would leave more duplicates with a broker that lacks resources. */
     private void checkTimeouts() {
         long now = System.nanoTime();
-        List<Send> overdue = unfinished.stream()
+        List<RabbitSend> overdue = unfinished.stream()
                 .filter(send -> now - send.startNanos > timeout.toNanos())
                 .toList();
         Optional<String> blocked = blocked();
@@ -130,7 +130,7 @@ final class RabbitPublisher {
         broken.ifPresent(BrokerConnection::abort);
     }
 
-    private void fail(List<Send> sends, String reason) {
+    private void fail(List<RabbitSend> sends, String reason) {
         sends.forEach(send -> send.fail(Trouble.CHANNEL, reason));
         queue.removeIf(send -> send.result.isDone());
     }

@@ -24,11 +24,11 @@ final class Tls {
 
     private Tls() {}
 
-    static boolean hasStores(Attributes attributes) {
+    static boolean hasStores(RabbitAttributes attributes) {
         return attributes.text(TRUST_STORE).or(() -> attributes.text(KEY_STORE)).isPresent();
     }
 
-    static SSLContext context(Attributes attributes) {
+    static SSLContext context(RabbitAttributes attributes) {
         try {
             if (!hasStores(attributes)) {
                 return SSLContext.getDefault();
@@ -50,7 +50,7 @@ final class Tls {
         }
     }
 
-    private static KeyManager[] keys(Attributes attributes, File file) {
+    private static KeyManager[] keys(RabbitAttributes attributes, File file) {
         char[] password = attributes.secret("key-store-password").orElse("").toCharArray();
         try {
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -61,7 +61,7 @@ final class Tls {
         }
     }
 
-    private static TrustManager[] trust(Attributes attributes, File file) {
+    private static TrustManager[] trust(RabbitAttributes attributes, File file) {
         String rule = "a file of certificates: PEM, or PKCS12 or JKS with 'trust-store-password'";
         try {
             KeyStore store = certificates(file, attributes.secret("trust-store-password"));

@@ -45,7 +45,7 @@ interface Topology {
     /** An empty name is the default exchange, which routes by queue name. */
     record Exchange(String name, String type, boolean create) implements Topology {
 
-        static Exchange of(Attributes attributes) {
+        static Exchange of(RabbitAttributes attributes) {
             String name = attributes.name("exchange.name", attributes.channel());
             return new Exchange(
                     Set.of("amq.default", "\"\"").contains(name) ? "" : name,
@@ -74,7 +74,7 @@ interface Topology {
 
         private static final String DEAD = ".dlq";
 
-        static BoundQueue of(Attributes attributes, boolean rejects) {
+        static BoundQueue of(RabbitAttributes attributes, boolean rejects) {
             Exchange exchange = Exchange.of(attributes);
             boolean create = attributes.flag("queue.declare", true);
             Optional<String> given = attributes.text("routing-keys");
@@ -87,11 +87,11 @@ interface Topology {
                     .toList();
             attributes.check(
                     "routing-keys",
-                    keys.stream().allMatch(Attributes::isShort),
-                    "a list of keys of at most " + Attributes.MAX_NAME_BYTES + " bytes each");
+                    keys.stream().allMatch(RabbitAttributes::isShort),
+                    "a list of keys of at most " + RabbitAttributes.MAX_NAME_BYTES + " bytes each");
             String name = attributes.name("queue.name", attributes.channel());
             attributes.check(
-                    "queue.name", !rejects || Attributes.isShort(name + DEAD), "short enough for the suffix " + DEAD);
+                    "queue.name", !rejects || RabbitAttributes.isShort(name + DEAD), "short enough for the suffix " + DEAD);
             return new BoundQueue(name, exchange, keys, create, rejects);
         }
 

@@ -27,9 +27,9 @@ class ConfigurationTest {
             """)
     void readsAnEndpoint(
             String attributes, String hosts, boolean tls, String virtualHost, String user, String password) {
-        assertThat(Endpoint.of(Attributes.of(wiring.config("orders", attributes.split(";", -1)))))
+        assertThat(RabbitEndpoint.of(RabbitAttributes.of(wiring.config("orders", attributes.split(";", -1)))))
                 .hasToString("RabbitMQ at " + hosts)
-                .extracting(Endpoint::tls, Endpoint::virtualHost, Endpoint::username, Endpoint::password)
+                .extracting(RabbitEndpoint::tls, RabbitEndpoint::virtualHost, RabbitEndpoint::username, RabbitEndpoint::password)
                 .containsExactly(tls, virtualHost, user, password);
     }
 

@@ -151,7 +151,7 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     @Override
     public List<UnmatchedProperties> compare(byte[] payload, Type type) {
         try {
-            return new RenameSearch(mapper).run(mapper.readTree(payload), mapper.constructType(type));
+            return new JacksonRenameSearch(mapper).run(mapper.readTree(payload), mapper.constructType(type));
         } catch (IOException e) {
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }

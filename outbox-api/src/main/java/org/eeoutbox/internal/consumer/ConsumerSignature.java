@@ -15,7 +15,7 @@ import org.eeoutbox.Idempotent;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a bean's method says as a consumer, for the dispatcher and the inbox alike. An override keeps the {@code @Incoming} and
+ * What a bean's method says as a consumer, for the delivery engine and the inbox alike. An override keeps the {@code @Incoming} and
  * {@code @Idempotent} of the method that it overrides, unless it has its own. Goes by names, since a server may lack Reactive
  * Messaging.
  *

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes a call from the dispatcher to the outbox's interceptors, past the method's signature.
+ * Passes a call from the delivery engine to the outbox's interceptors, past the method's signature.
  *
  * @param signature the consumer
  * @param metadata its event
@@ -49,7 +49,7 @@ public record CurrentDelivery(
     }
 
     /**
-     * Tells whether the dispatcher is calling a consumer on this thread.
+     * Tells whether the delivery engine is calling a consumer on this thread.
      *
      * @return true also in whatever that consumer calls
      */
@@ -70,7 +70,7 @@ public record CurrentDelivery(
      * Finds the event that is being delivered.
      *
      * @param call an intercepted call
-     * @return empty unless the dispatcher is calling that very method of that bean on this thread
+     * @return empty unless the delivery engine is calling that very method of that bean on this thread
      */
     public static Optional<CurrentDelivery> of(InvocationContext call) {
         return Optional.ofNullable(CURRENT.get())

@@ -169,7 +169,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return unsupported().isEmpty() && !raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
     }
 
-    /** Why the dispatcher cannot call the method, and the fix. */
+    /** Why the delivery engine cannot call the method, and the fix. */
     Optional<String> unsupported() {
         if (payloads().size() != 1
                 || OF_CONNECTOR.matcher(raw(payloadType()).getName()).matches()

@@ -42,7 +42,7 @@ import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.PoolMeter;
@@ -231,7 +231,7 @@ public final class DeliveryEngine {
         if (store.name().equals(Tenants.DEFAULT_STORE)) {
             return destinations(brokers);
         }
-        Tables tables = routes.tablesOf(store);
+        StoreHandle tables = routes.tablesOf(store);
         Map<String, LocalDestination> own = new HashMap<>();
         destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
         Listed added = new Listed(store, Map.copyOf(own));

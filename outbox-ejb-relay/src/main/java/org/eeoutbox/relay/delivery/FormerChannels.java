@@ -12,7 +12,7 @@ import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.Hold;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /** The channels in which a node's consumers have parked under their former names. Filled at the start, and then thread-safe. */
 final class FormerChannels {
@@ -62,7 +62,7 @@ final class FormerChannels {
     }
 
     /** Finds out which of the names other deployments have. May block. */
-    void refresh(Tables defaultStore) {
+    void refresh(StoreHandle defaultStore) {
         heirs.values().forEach(all -> all.forEach(each -> each.queue().refresh(defaultStore)));
     }
 }

@@ -21,11 +21,11 @@ import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -41,7 +41,7 @@ public final class ManualDelivery {
     /** Postpones a row until the kit makes it due. */
     private static final Duration NEVER = Duration.ofDays(1);
 
-    private final Tables store;
+    private final StoreHandle store;
     private final Map<String, ChannelDeliveries> deliveries = new HashMap<>();
     private final Map<String, Parked> parked = new HashMap<>();
 

@@ -21,7 +21,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.PauseReader;
 import org.eeoutbox.relay.delivery.call.Recipient;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
 
@@ -42,7 +42,7 @@ public final class Pauses {
 
     private final List<ChannelDeliveries> channels;
     private final Map<Subscription, Recipient> consumers = new LinkedHashMap<>();
-    private final Tables store;
+    private final StoreHandle store;
     private final Consumer<Set<String>> beforeWaiting;
     private final PauseReader reader;
     private final ReentrantLock reporting = new ReentrantLock();
@@ -53,7 +53,7 @@ public final class Pauses {
     private long reportedAt;
 
     /** {@code beforeWaiting} gets the channels that a pause is about to stop as a whole, and may block for a moment. */
-    Pauses(List<ChannelDeliveries> channels, Tables store, Consumer<Set<String>> beforeWaiting) {
+    Pauses(List<ChannelDeliveries> channels, StoreHandle store, Consumer<Set<String>> beforeWaiting) {
         this.channels = channels;
         this.store = store;
         this.beforeWaiting = beforeWaiting;

@@ -12,17 +12,17 @@ final class Removal {
     /** Beyond the grace: for the last settlement, and then for the count. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final ListedStore store;
+    private final SupervisedStore store;
     private final StoreRuntime runtime;
     private final AtomicBoolean reported = new AtomicBoolean();
     private volatile Chore chore = Chore.NONE;
 
-    Removal(ListedStore store, StoreRuntime runtime) {
+    Removal(SupervisedStore store, StoreRuntime runtime) {
         this.store = store;
         this.runtime = runtime;
     }
 
-    ListedStore store() {
+    SupervisedStore store() {
         return store;
     }
 

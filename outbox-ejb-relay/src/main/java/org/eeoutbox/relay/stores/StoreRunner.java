@@ -53,14 +53,14 @@ public final class StoreRunner {
     private static final int RETENTIONS = 2;
     private static final Duration SLOW_RETENTION = Duration.ofMinutes(1);
 
-    private record DuePoll(ListedStore store, long overdue) {}
+    private record DuePoll(SupervisedStore store, long overdue) {}
 
     private final boolean listsStores;
     private final StoreListing listing;
     private final Consumer<Housekeeping> retention;
     private final StoreRuntime runtime;
     private final LogLimiter errors;
-    private final Map<String, ListedStore> stores = new ConcurrentSkipListMap<>();
+    private final Map<String, SupervisedStore> stores = new ConcurrentSkipListMap<>();
     private final List<Removal> removals = new CopyOnWriteArrayList<>();
     private final Semaphore bell = new Semaphore(0);
     private volatile Optional<StoreRelay> first = Optional.empty();
@@ -132,7 +132,7 @@ public final class StoreRunner {
         listing.supervise(now, bell::release);
         follow(listing.stores());
         removals.removeIf(removal -> removal.supervise(now));
-        List<ListedStore> all = List.copyOf(stores.values());
+        List<SupervisedStore> all = List.copyOf(stores.values());
         startPolls(all, now);
         startRetentions(all, now);
     }
@@ -152,7 +152,7 @@ public final class StoreRunner {
         for (Store store : listed) {
             if (!stores.containsKey(store.name())) {
                 Optional<StoreRelay> relay = first.map(own -> own.sibling(store, bell::release));
-                stores.put(store.name(), new ListedStore(store, relay, runtime));
+                stores.put(store.name(), new SupervisedStore(store, relay, runtime));
                 RelayLog.STORE_ADDED.log(store.name());
             }
         }
@@ -160,11 +160,11 @@ public final class StoreRunner {
     }
 
     /** A failing store is retried outside the limit, or many of them would delay the others. */
-    private void startPolls(List<ListedStore> all, long now) {
+    private void startPolls(List<SupervisedStore> all, long now) {
         long idleInterval = runtime.idleNanos(all.size());
         List<DuePoll> due = new ArrayList<>();
         int free = POLLS;
-        for (ListedStore store : all) {
+        for (SupervisedStore store : all) {
             long overdue = store.overdue(now, idleInterval);
             if (store.isFailing()) {
                 if (overdue >= 0) {
@@ -182,12 +182,12 @@ public final class StoreRunner {
         }
     }
 
-    private void startRetentions(List<ListedStore> all, long now) {
+    private void startRetentions(List<SupervisedStore> all, long now) {
         long running = all.stream()
                 .filter(store -> store.currentRetention().isYoungerThan(SLOW_RETENTION, now))
                 .count();
         all.stream()
-                .filter(ListedStore::isRetentionDue)
+                .filter(SupervisedStore::isRetentionDue)
                 .sorted(Comparator.comparingLong(store -> store.cleanedAt() - now))
                 .limit(Math.max(0, RETENTIONS - running))
                 .forEach(store -> store.startRetention(retention, bell::release));
@@ -199,7 +199,7 @@ public final class StoreRunner {
             first.ifPresent(relay -> relay.committed(captured));
             return;
         }
-        ListedStore store = find(name);
+        SupervisedStore store = find(name);
         if (store != null) {
             store.committed(captured);
         }
@@ -212,15 +212,15 @@ public final class StoreRunner {
 
     /** Has a listed store polled within a heartbeat, even if it is idle. */
     public void poll(String name) {
-        ListedStore store = find(name);
+        SupervisedStore store = find(name);
         if (store != null) {
             store.touch();
         }
     }
 
     /** A store that is not known yet is polled as soon as it is. */
-    private @Nullable ListedStore find(String name) {
-        ListedStore store = stores.get(name);
+    private @Nullable SupervisedStore find(String name) {
+        SupervisedStore store = stores.get(name);
         if (store == null) {
             listing.hurry();
             bell.release();
@@ -230,7 +230,7 @@ public final class StoreRunner {
 
     /** Each listed store as last seen, by name. */
     public List<StoreStatus> statuses() {
-        return stores.values().stream().map(ListedStore::status).toList();
+        return stores.values().stream().map(SupervisedStore::status).toList();
     }
 
     /** A channel's backlog in each listed store that works, as last read. */
@@ -265,7 +265,7 @@ public final class StoreRunner {
         stopping = true;
         bell.release();
         Chore.stop(List.of(supervisor));
-        Collection<ListedStore> all = new ArrayList<>(stores.values());
+        Collection<SupervisedStore> all = new ArrayList<>(stores.values());
         List<Chore> chores = new ArrayList<>(List.of(listing.chore()));
         for (Removal removal : removals) {
             all.add(removal.store());
@@ -273,7 +273,7 @@ public final class StoreRunner {
         }
         List<Relay> engines = new ArrayList<>();
         first.ifPresent(relay -> engines.add(relay.engine()));
-        for (ListedStore store : all) {
+        for (SupervisedStore store : all) {
             store.relay().ifPresent(relay -> engines.add(relay.engine()));
             chores.addAll(store.chores());
         }

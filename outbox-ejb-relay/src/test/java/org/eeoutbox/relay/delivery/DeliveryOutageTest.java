@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,31 +15,31 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An outage holds back all events of a store, so no other failure may count as one. */
 class DeliveryOutageTest {
 
-    private Verdict verdict = Verdict.DONE;
+    private CallVerdict verdict = CallVerdict.DONE;
     private final Delivery delivery = TestDeliveries.of(
             TestDeliveries.twoAttempts(Source.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), watch -> verdict);
 
-    private void failWith(Verdict.Kind kind) {
-        verdict = new Verdict.Failure(kind, "shop.Billing.on", new IllegalStateException());
+    private void failWith(CallVerdict.Kind kind) {
+        verdict = new CallVerdict.Failure(kind, "shop.Billing.on", new IllegalStateException());
         delivery.run(Watch.NONE);
     }
 
     @ParameterizedTest
     @EnumSource
-    void onlyAnOutageCounts(Verdict.Kind kind) {
+    void onlyAnOutageCounts(CallVerdict.Kind kind) {
         failWith(kind);
 
-        assertThat(delivery.metOutage()).isEqualTo(kind == Verdict.Kind.OUTAGE);
+        assertThat(delivery.metOutage()).isEqualTo(kind == CallVerdict.Kind.OUTAGE);
     }
 
     @Test
     void onlyTheLatestRunCounts() {
-        failWith(Verdict.Kind.OUTAGE);
-        failWith(Verdict.Kind.FAILED);
+        failWith(CallVerdict.Kind.OUTAGE);
+        failWith(CallVerdict.Kind.FAILED);
         assertThat(delivery.metOutage()).isFalse();
 
-        failWith(Verdict.Kind.OUTAGE);
-        verdict = Verdict.DONE;
+        failWith(CallVerdict.Kind.OUTAGE);
+        verdict = CallVerdict.DONE;
         delivery.run(Watch.NONE);
         assertThat(delivery.metOutage()).isFalse();
     }

@@ -12,7 +12,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class PausesTest {
     private final List<Integer> reads = new ArrayList<>();
     private final List<Integer> reports = new ArrayList<>();
     private final Pauses pauses =
-            new Pauses(List.of(), new Tables("default", this::parking, () -> !this.down, () -> true), waiting -> {});
+            new Pauses(List.of(), new StoreHandle("default", this::parking, () -> !this.down, () -> true), waiting -> {});
     private Optional<Set<String>> paused = Optional.of(Set.of());
     private boolean down;
     private boolean readOnly;

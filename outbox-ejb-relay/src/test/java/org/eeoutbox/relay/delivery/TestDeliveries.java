@@ -13,9 +13,9 @@ import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Gate;
@@ -47,16 +47,16 @@ public final class TestDeliveries {
         return new Rules(source, onFailure, policy, Math::random);
     }
 
-    public static Verdict failure(Throwable cause) {
+    public static CallVerdict failure(Throwable cause) {
         return new Failure(cause instanceof OutboxStoreException ? Kind.OUTAGE : Kind.FAILED, "shop.Billing.on", cause);
     }
 
     /** Applies the real rules to the verdicts of a stand-in for the consumer. */
-    public static Delivery of(Rules rules, Function<Watch, Verdict> consumer) {
+    public static Delivery of(Rules rules, Function<Watch, CallVerdict> consumer) {
         return of(rules, consumer, () -> {});
     }
 
-    public static Delivery of(Rules rules, Function<Watch, Verdict> consumer, Runnable onSkip) {
+    public static Delivery of(Rules rules, Function<Watch, CallVerdict> consumer, Runnable onSkip) {
         LongSupplier clock = System::nanoTime;
         return new Delivery(
                 new Entry("", rules, 0, clock), List.of(new Entry("billing", rules, 0, clock)), null, clock) {

@@ -23,7 +23,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
 /**
@@ -119,7 +119,7 @@ public class IdempotentInterceptor {
         return mustEnter ? tenants.enter(origin.get(), step) : step.call();
     }
 
-    /** The dispatcher acks after the outermost interceptor has returned, so any transaction will do. */
+    /** The delivery engine acks after the outermost interceptor has returned, so any transaction will do. */
     private Object typed(InvocationContext call, CurrentDelivery delivery) throws Exception {
         CallOutcome outcome = delivery.outcome();
         try {
@@ -160,7 +160,7 @@ public class IdempotentInterceptor {
 
     private ReceivedEvent identify(CurrentDelivery delivery, String consumer) {
         try {
-            return Attributes.read(delivery.metadata())
+            return EventAttributes.read(delivery.metadata())
                     .orElseThrow(() -> IdempotentMethod.withoutId(delivery.method()));
         } catch (RuntimeException e) {
             tenantsInbox.countFailure(consumer);

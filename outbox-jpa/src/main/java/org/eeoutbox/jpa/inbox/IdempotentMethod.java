@@ -23,7 +23,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
@@ -44,7 +44,7 @@ final class IdempotentMethod {
         this.consumer = consumer;
         this.carrier = carrier;
         this.withHeaders = IntStream.range(0, method.getParameterCount())
-                .filter(i -> Attributes.areIn(method.getParameterTypes()[i]))
+                .filter(i -> EventAttributes.areIn(method.getParameterTypes()[i]))
                 .toArray();
     }
 
@@ -124,7 +124,7 @@ final class IdempotentMethod {
         }
         for (int i = 0; i < parameters.length; i++) {
             Class<?> type = parameters[i].getType();
-            if (is(type, MESSAGE) || Attributes.areIn(type)) {
+            if (is(type, MESSAGE) || EventAttributes.areIn(type)) {
                 return i;
             }
         }

@@ -24,7 +24,7 @@ import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.inbox.batch.BatchTransactions;
 import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.payload.RenameSearch;
@@ -80,14 +80,14 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public void skip(EventMetadata event, String channel, String consumer) {
-        Attributes.read(event)
+        EventAttributes.read(event)
                 .ifPresent(received -> inbox.skip(received, event, consumer, inbox.scope(consumer, channel)));
     }
 
     @Override
     public boolean checksOrder(EventMetadata event, String consumer) {
         return !inbox.ignoresOrder(consumer)
-                && Attributes.read(event).flatMap(ReceivedEvent::position).isPresent();
+                && EventAttributes.read(event).flatMap(ReceivedEvent::position).isPresent();
     }
 
     @Override
@@ -131,7 +131,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     /** Empty if the inbox can never process the event. */
     private static Optional<ReceivedEvent> identify(EventMetadata event) {
         try {
-            return Attributes.read(event);
+            return EventAttributes.read(event);
         } catch (OutboxMessageException invalidId) {
             return Optional.empty();
         }

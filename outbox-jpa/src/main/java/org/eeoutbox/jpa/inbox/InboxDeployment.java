@@ -139,7 +139,7 @@ public class InboxDeployment {
         attempt(this::checkConsumers);
         for (IdempotentMethod method : methods) {
             for (String channel : method.channels()) {
-                attempt(() -> new IncomingChannel(channel, config)
+                attempt(() -> new EventIdCheck(channel, config)
                         .check(method, customized)
                         .forEach(InboxLog::warn));
             }

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.reflect.Reflection;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.eeoutbox.jpa.inbox.transport.KafkaReader;
 import org.eeoutbox.jpa.inbox.transport.StructuredEvent;
@@ -73,7 +73,7 @@ record IncomingMessage(Message<?> message) {
         }
         List<Object> parts = new ArrayList<>();
         metadata().forEach(parts::add);
-        boolean hasMetadata = parts.stream().anyMatch(part -> Attributes.isAuthoritative(part.getClass()));
+        boolean hasMetadata = parts.stream().anyMatch(part -> EventAttributes.isAuthoritative(part.getClass()));
         parts.add(message.getPayload());
         if (!hasMetadata) {
             ofOwnConnector().or(() -> wrapped(application)).ifPresent(parts::add);

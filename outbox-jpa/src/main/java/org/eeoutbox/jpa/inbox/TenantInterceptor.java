@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enters an event's tenant before {@code @Transactional} and the application's interceptors. The dispatcher has done so
+ * Enters an event's tenant before {@code @Transactional} and the application's interceptors. The delivery engine has done so
  * for a typed consumer. If a transaction is open already, {@link IdempotentInterceptor} decides.
  */
 @NullMarked

@@ -21,8 +21,8 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.jpa.inbox.batch.Batch;
-import org.eeoutbox.jpa.inbox.tenant.Recipient;
+import org.eeoutbox.jpa.inbox.batch.InboxBatch;
+import org.eeoutbox.jpa.inbox.tenant.TenantRecipient;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.transaction.AbortedTransactionException;
 import org.eeoutbox.jpa.inbox.transaction.AfterCommit;
@@ -112,14 +112,14 @@ public class TransactionalInbox implements Inbox {
         try {
             int status = registry.getTransactionStatus();
             if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_ACTIVE) {
-                Recipient current = Recipient.current(stores, consumer);
+                TenantRecipient current = TenantRecipient.current(stores, consumer);
                 Delivery<E> delivery = new Delivery<>(
                         event,
                         metadata.map(current::of).orElse(current),
                         consumer,
                         scope,
                         request,
-                        Batch.current(),
+                        InboxBatch.current(),
                         work);
                 return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
@@ -139,10 +139,10 @@ public class TransactionalInbox implements Inbox {
         if (event.position().isEmpty() || settings.order(consumer) == OrderPolicy.IGNORE) {
             return;
         }
-        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        TenantRecipient recipient = TenantRecipient.current(stores, consumer).of(metadata);
         Position position = recipient.position(event).orElseThrow();
         ownTransaction.call(() -> {
-            Optional<Batch> batch = Batch.current();
+            Optional<InboxBatch> batch = InboxBatch.current();
             ScopedInbox table = table(recipient, consumer, scope, batch);
             if (Arrival.ofNew(position, table.advance(position, position.sequence())) == Arrival.GAP) {
                 report(event, consumer, Arrival.GAP, batch);
@@ -154,9 +154,9 @@ public class TransactionalInbox implements Inbox {
 
     /** Stores the key and rolls back, since the application's role may not read the inbox. */
     boolean hasProcessed(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
-        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        TenantRecipient recipient = TenantRecipient.current(stores, consumer).of(metadata);
         return ownTransaction.call(() -> {
-            Arrival arrival = table(recipient, consumer, scope, Batch.current())
+            Arrival arrival = table(recipient, consumer, scope, InboxBatch.current())
                     .receive(event, Optional.empty(), recipient.tenant());
             registry.setRollbackOnly();
             return arrival.isDuplicate();
@@ -165,11 +165,11 @@ public class TransactionalInbox implements Inbox {
 
     /** The highest sequence that has come of an event's aggregate. */
     OptionalLong lastSequence(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
-        Recipient recipient = Recipient.current(stores, consumer).of(metadata);
+        TenantRecipient recipient = TenantRecipient.current(stores, consumer).of(metadata);
         return recipient
                 .position(event)
                 .map(position -> ownTransaction.call(
-                        () -> table(recipient, consumer, scope, Batch.current()).last(position)))
+                        () -> table(recipient, consumer, scope, InboxBatch.current()).last(position)))
                 .orElse(OptionalLong.empty());
     }
 
@@ -204,13 +204,13 @@ public class TransactionalInbox implements Inbox {
             KeyScope scope,
             BiConsumer<ScopedInbox, Position> what) {
         if (event.position().isPresent() && settings.order(consumer) != OrderPolicy.IGNORE) {
-            note(event, Recipient.current(stores, consumer).of(metadata), consumer, scope, what);
+            note(event, TenantRecipient.current(stores, consumer).of(metadata), consumer, scope, what);
         }
     }
 
     private void note(
             ReceivedEvent event,
-            Recipient recipient,
+            TenantRecipient recipient,
             String consumer,
             KeyScope scope,
             BiConsumer<ScopedInbox, Position> what) {
@@ -218,12 +218,12 @@ public class TransactionalInbox implements Inbox {
                 .position(event)
                 .filter(position -> settings.order(consumer) != OrderPolicy.IGNORE)
                 .ifPresent(position -> ownTransaction.call(() -> {
-                    what.accept(table(recipient, consumer, scope, Batch.current()), position);
+                    what.accept(table(recipient, consumer, scope, InboxBatch.current()), position);
                     return null;
                 }));
     }
 
-    private void report(ReceivedEvent event, String consumer, Arrival arrival, Optional<Batch> batch) {
+    private void report(ReceivedEvent event, String consumer, Arrival arrival, Optional<InboxBatch> batch) {
         if (settings.order(consumer).expects(arrival)) {
             count(batch, () -> deliveries.add(consumer, Kind.GAP));
         } else {
@@ -232,15 +232,15 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** The events of a batch that rolls back are counted when they are delivered singly. */
-    private static void count(Optional<Batch> batch, Runnable counting) {
+    private static void count(Optional<InboxBatch> batch, Runnable counting) {
         batch.ifPresentOrElse(current -> current.afterCommit(counting), counting);
     }
 
     void countFailure(String consumer) {
-        count(Batch.current(), () -> deliveries.add(consumer, Kind.FAILED));
+        count(InboxBatch.current(), () -> deliveries.add(consumer, Kind.FAILED));
     }
 
-    private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival, Optional<Batch> batch) {
+    private void enforceOrder(ReceivedEvent event, String consumer, Arrival arrival, Optional<InboxBatch> batch) {
         if (settings.order(consumer).rejects(arrival)) {
             count(batch, () -> deliveries.add(consumer, Kind.REJECTED));
             throw new OutboxOrderException(deliveries.rejection(event, consumer, arrival));
@@ -249,11 +249,11 @@ public class TransactionalInbox implements Inbox {
 
     private record Delivery<E extends Exception>(
             ReceivedEvent event,
-            Recipient recipient,
+            TenantRecipient recipient,
             String consumer,
             KeyScope scope,
             Optional<UUID> request,
-            Optional<Batch> batch,
+            Optional<InboxBatch> batch,
             Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
@@ -290,8 +290,8 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
-    private ScopedInbox table(Recipient recipient, String consumer, KeyScope scope, Optional<Batch> batch) {
-        int timeout = batch.map(Batch::lockTimeoutSeconds).orElse(0);
+    private ScopedInbox table(TenantRecipient recipient, String consumer, KeyScope scope, Optional<InboxBatch> batch) {
+        int timeout = batch.map(InboxBatch::lockTimeoutSeconds).orElse(0);
         return new ScopedInbox(
                 new InboxTable(TransactionSql.cancelledInTime(em, timeout), recipient.schema(), consumer), scope);
     }
@@ -319,7 +319,7 @@ public class TransactionalInbox implements Inbox {
             return Outcome.DUPLICATE;
         }
         enforceOrder(delivery.event(), delivery.consumer(), arrival, delivery.batch());
-        Batch batch = delivery.batch().orElse(null);
+        InboxBatch batch = delivery.batch().orElse(null);
         if (batch != null) {
             batch.received(delivery.recipient().schema(), delivery.consumer(), receipt.key());
         }
@@ -340,7 +340,7 @@ public class TransactionalInbox implements Inbox {
     }
 
     /** The key is a better trace than a savepoint: it costs no statement before the call, and outlives an implicit commit. */
-    private CommitProof proof(Recipient recipient, String consumer, String key) {
+    private CommitProof proof(TenantRecipient recipient, String consumer, String key) {
         Schema schema = recipient.schema();
         return new CommitProof(
                 registry,
@@ -355,7 +355,7 @@ public class TransactionalInbox implements Inbox {
 
     private Receipt receive(Delivery<?> delivery) {
         ReceivedEvent event = delivery.event();
-        Recipient recipient = delivery.recipient();
+        TenantRecipient recipient = delivery.recipient();
         try {
             ScopedInbox inbox = table(recipient, delivery.consumer(), delivery.scope(), delivery.batch());
             Optional<Position> position =

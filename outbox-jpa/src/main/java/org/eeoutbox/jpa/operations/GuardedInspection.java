@@ -25,7 +25,7 @@ import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.TenantRows;
@@ -219,7 +219,7 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
     public Optional<EventContent> reveal(UUID id, String reason) {
         return access().read(OPERATOR, "read event " + id, session -> {
             Intent intent = Intent.because(reason);
-            Optional<EventRow> row = session.events().anywhere(id);
+            Optional<LocatedEvent> row = session.events().anywhere(id);
             if (row.isEmpty()) {
                 return Optional.empty();
             }

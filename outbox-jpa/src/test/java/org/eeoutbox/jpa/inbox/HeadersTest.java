@@ -27,7 +27,7 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.junit.jupiter.api.Test;
 
@@ -49,25 +49,25 @@ class HeadersTest {
 
     @Test
     void ofAKafkaRecord() {
-        assertThat(Attributes.areIn(ConsumerRecord.class)).isTrue();
-        assertThat(Attributes.read(kafkaRecord())).contains(EVENT);
+        assertThat(EventAttributes.areIn(ConsumerRecord.class)).isTrue();
+        assertThat(EventAttributes.read(kafkaRecord())).contains(EVENT);
     }
 
     @Test
     void ofSmallRyesMetadataOfAKafkaRecord() {
-        assertThat(Attributes.areIn(IncomingKafkaRecordMetadata.class)).isTrue();
-        assertThat(Attributes.read(new IncomingKafkaRecordMetadata<>(kafkaRecord(), "orders")))
+        assertThat(EventAttributes.areIn(IncomingKafkaRecordMetadata.class)).isTrue();
+        assertThat(EventAttributes.read(new IncomingKafkaRecordMetadata<>(kafkaRecord(), "orders")))
                 .contains(EVENT);
     }
 
     @Test
     void ofAnAmqpMessage() {
-        assertThat(Attributes.areIn(IncomingAmqpMetadata.class)).isTrue();
+        assertThat(EventAttributes.areIn(IncomingAmqpMetadata.class)).isTrue();
         for (String prefix : List.of("cloudEvents:", "cloudEvents_")) {
             JsonObject properties = new JsonObject();
             prefixed(prefix).forEach(properties::put);
             AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
-            assertThat(Attributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
+            assertThat(EventAttributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
         }
     }
 
@@ -98,7 +98,7 @@ class HeadersTest {
                     new JsonObject().put("ce-id", "req-1").put("ce_id", "req-2").put("cloudEvents_id", "req-3");
             prefixed(prefix).forEach(properties::put);
             AmqpMessage message = proxy(AmqpMessage.class, Map.of("applicationProperties", properties));
-            assertThat(Attributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
+            assertThat(EventAttributes.read(new IncomingAmqpMetadata(message))).contains(EVENT);
         }
     }
 
@@ -108,50 +108,50 @@ class HeadersTest {
         for (String name : List.of("ce-id", "cloudEvents:id", "cloudEvents_id")) {
             kafkaRecord.headers().add(name, "req-1".getBytes(StandardCharsets.UTF_8));
         }
-        assertThat(Attributes.read(kafkaRecord)).contains(EVENT);
+        assertThat(EventAttributes.read(kafkaRecord)).contains(EVENT);
         for (String prefix : List.of("ce_", "cloudEvents:")) {
             Map<String, String> headers = prefixed(prefix);
             headers.putAll(Map.of("ce-id", "req-1", "cloudEvents_id", "req-2"));
-            assertThat(Attributes.read(headers)).contains(EVENT);
+            assertThat(EventAttributes.read(headers)).contains(EVENT);
             Object lenientJms = Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {jakarta.jms.Message.class},
                     (proxy, method, arguments) -> headers.get(arguments[0]));
-            assertThat(Attributes.read(lenientJms)).contains(EVENT);
+            assertThat(EventAttributes.read(lenientJms)).contains(EVENT);
         }
     }
 
     @Test
     void ofAnApplicationsOwnWrapper() {
-        assertThat(Attributes.read(new Wrapper(prefixed("ce-")))).contains(EVENT);
-        assertThat(Attributes.read(new Wrapper(null))).isEmpty();
+        assertThat(EventAttributes.read(new Wrapper(prefixed("ce-")))).contains(EVENT);
+        assertThat(EventAttributes.read(new Wrapper(null))).isEmpty();
     }
 
     public record Wrapper(Map<String, String> headers) {}
 
     @Test
     void ofAJmsMessage() {
-        assertThat(Attributes.areIn(jakarta.jms.Message.class)).isTrue();
-        assertThat(Attributes.areIn(IncomingJmsMessageMetadata.class)).isTrue();
+        assertThat(EventAttributes.areIn(jakarta.jms.Message.class)).isTrue();
+        assertThat(EventAttributes.areIn(IncomingJmsMessageMetadata.class)).isTrue();
         for (String prefix : List.of("ce_", "cloudEvents_")) {
-            assertThat(Attributes.read(jmsMessage(prefixed(prefix)))).contains(EVENT);
-            assertThat(Attributes.read(new IncomingJmsMessageMetadata(jmsMessage(prefixed(prefix)))))
+            assertThat(EventAttributes.read(jmsMessage(prefixed(prefix)))).contains(EVENT);
+            assertThat(EventAttributes.read(new IncomingJmsMessageMetadata(jmsMessage(prefixed(prefix)))))
                     .contains(EVENT);
         }
     }
 
     @Test
     void ofSmallRyesCloudEvent() {
-        assertThat(Attributes.areIn(CloudEventMetadata.class)).isTrue();
+        assertThat(EventAttributes.areIn(CloudEventMetadata.class)).isTrue();
         Map<String, Object> extensions = new TreeMap<>(ATTRIBUTES);
-        assertThat(Attributes.read(new DefaultIncomingCloudEventMetadata<>(
+        assertThat(EventAttributes.read(new DefaultIncomingCloudEventMetadata<>(
                         "1.0", ID, URI.create("/shop"), "t", null, null, "o é", null, extensions, "payload")))
                 .contains(EVENT);
     }
 
     @Test
     void ofAMap() {
-        assertThat(Attributes.read(prefixed("ce-"))).contains(EVENT);
+        assertThat(EventAttributes.read(prefixed("ce-"))).contains(EVENT);
     }
 
     @Test
@@ -183,12 +183,12 @@ class HeadersTest {
 
     @Test
     void whatSaysNothingIsNoEvent() {
-        assertThat(Attributes.read(new ConsumerRecord<>("orders", 0, 0, "key", "value")))
+        assertThat(EventAttributes.read(new ConsumerRecord<>("orders", 0, 0, "key", "value")))
                 .isEmpty();
-        assertThat(Attributes.read(jmsMessage(Map.of()))).isEmpty();
-        assertThat(Attributes.read("payload")).isEmpty();
-        assertThat(Attributes.areIn(String.class)).isFalse();
-        assertThat(Attributes.areIn(HasProperties.class)).isFalse();
+        assertThat(EventAttributes.read(jmsMessage(Map.of()))).isEmpty();
+        assertThat(EventAttributes.read("payload")).isEmpty();
+        assertThat(EventAttributes.areIn(String.class)).isFalse();
+        assertThat(EventAttributes.areIn(HasProperties.class)).isFalse();
         assertThat(IncomingMessage.of(Message.of("payload"))
                         .carriers(getClass().getClassLoader())
                         .event())

@@ -31,7 +31,7 @@ class InboxConfigurationTest {
                         .filter(each -> each.getName().equals(name))
                         .findFirst()
                         .orElseThrow()));
-        return new IncomingChannel("in", config).check(method, false);
+        return new EventIdCheck("in", config).check(method, false);
     }
 
     @Test

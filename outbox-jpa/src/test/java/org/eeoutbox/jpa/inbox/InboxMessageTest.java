@@ -22,7 +22,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.RelayedEvent;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.junit.jupiter.api.Test;
 
@@ -159,9 +159,9 @@ class InboxMessageTest {
                 Map.of("id", "7", "source", "/shop", "subject", "o", "sequence", "3", "previoussequence", "2"),
                 Map.of());
 
-        assertThat(Attributes.read(event).orElseThrow().position().orElseThrow().previousSequence())
+        assertThat(EventAttributes.read(event).orElseThrow().position().orElseThrow().previousSequence())
                 .hasValue(2);
-        assertThat(Attributes.read(new RelayedEvent(event))
+        assertThat(EventAttributes.read(new RelayedEvent(event))
                         .orElseThrow()
                         .position()
                         .orElseThrow()

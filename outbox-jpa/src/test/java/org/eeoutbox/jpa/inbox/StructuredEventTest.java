@@ -20,7 +20,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.junit.jupiter.api.Test;
@@ -61,9 +61,9 @@ class StructuredEventTest {
         ReceivedEvent event =
                 new ReceivedEvent("/shop 7", Optional.of(new Position("/shop", "", "o", 12, OptionalLong.empty())));
         assertThat(new Carriers(Stream.of(original)).event()).contains(event);
-        assertThat(Attributes.read(copy)).contains(event);
+        assertThat(EventAttributes.read(copy)).contains(event);
         assertThat(copy.headers().headers("content-type"))
-                .map(header -> Attributes.text(header.value()))
+                .map(header -> EventAttributes.text(header.value()))
                 .containsExactly("application/json");
         assertThat(copy).extracting("topic", "partition", "offset", "key").containsExactly("orders", 3, 5L, "key");
         assertThat(original.headers()).map(header -> header.key()).containsExactly("content-type", "ce-id");
@@ -76,7 +76,7 @@ class StructuredEventTest {
 
         assertThat(copy.value()).isEqualTo("1");
         assertThat(copy.headers().headers("ce_id"))
-                .map(header -> Attributes.text(header.value()))
+                .map(header -> EventAttributes.text(header.value()))
                 .containsExactly("7");
         assertThat(copy.headers().headers("ce_tenant")).isEmpty();
         assertIsUnwrapped(TransportMetadata.unwrap(delivered(record)));

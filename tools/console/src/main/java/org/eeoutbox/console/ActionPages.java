@@ -12,7 +12,7 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ListedEvent;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
-record ActionPages(Backend backend, HtmlResponse html, Action action) {
+record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
 
     /** URL encoding can triple it, and it must still fit into a request. */
     private static final int MAX_EDITABLE = RequestReader.MAX_BODY / 4;
@@ -33,7 +33,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         describe(given);
         try {
             Optional<AuditEntry> earlier =
-                    shownAt.flatMap(time -> new Submission(action, given, time).earlierRun(backend.inspection));
+                    shownAt.flatMap(time -> new SubmittedForm(action, given, time).earlierRun(backend.inspection));
             Instant now = stampForms();
             if (earlier.isPresent()) {
                 html.put("actions", List.of(earlier.get()));
@@ -45,7 +45,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
             describe(in);
             lookUpEvent(in);
             html.put("preview", preview);
-            if (!preview && action != Action.REVEAL) {
+            if (!preview && action != OperatorAction.REVEAL) {
                 // The change is about to outdate the counts.
                 html.put("dashboard", null);
             }
@@ -57,20 +57,20 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
             if (result instanceof Content content) {
                 edit(content, in);
             } else {
-                html.finish(200, !preview ? "result" : action == Action.REPAIR ? "diff" : "preview");
+                html.finish(200, !preview ? "result" : action == OperatorAction.REPAIR ? "diff" : "preview");
             }
         } catch (RuntimeException e) {
             HttpError error = HttpError.of(e);
             html.put("alert", error.detail);
-            html.finish(error.status, action == Action.REPAIR ? "editor" : "action");
+            html.finish(error.status, action == OperatorAction.REPAIR ? "editor" : "action");
         }
     }
 
-    /** Gives the page's forms the time that a {@link Submission} needs, and returns it. The same query counts the trouble. */
+    /** Gives the page's forms the time that a {@link SubmittedForm} needs, and returns it. The same query counts the trouble. */
     private Instant stampForms() {
         Queries.Channels overview = new Queries(backend).overview();
         html.put("dashboard", Dashboard.of(overview));
-        html.put(Submission.FIELD, overview.at().toString());
+        html.put(SubmittedForm.FIELD, overview.at().toString());
         return overview.at();
     }
 
@@ -82,7 +82,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
     private void edit(Content content, Parameters in) {
         html.put("tooLarge", content.payload().length() > MAX_EDITABLE);
         html.putInput(
-                Action.REPAIR,
+                OperatorAction.REPAIR,
                 in.with("payload", content.payload())
                         .with("encoding", content.encoding())
                         .with("contentType", content.contentType())
@@ -96,7 +96,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
     }
 
     private static Parameters target(Parameters in) {
-        return in.only("id " + Route.FILTERS + " includeParked");
+        return in.only("id " + ConsoleRoute.FILTERS + " includeParked");
     }
 
     private void lookUpEvent(Parameters in) {
@@ -127,7 +127,7 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
 
     /** These actions have no dry run on their pages, so the form is their preview. */
     private void nameConsumers(Parameters in) {
-        if (action == Action.DISCARD || action == Action.SKIP || action == Action.REPUBLISH) {
+        if (action == OperatorAction.DISCARD || action == OperatorAction.SKIP || action == OperatorAction.REPUBLISH) {
             List<EventInfo> unpublished = backend.operations.show(in.id()).stream()
                     .map(EventDetails::event)
                     .filter(event -> event.state() != EventState.PUBLISHED)
@@ -147,6 +147,6 @@ record ActionPages(Backend backend, HtmlResponse html, Action action) {
         html.put("irreversible", action.isIrreversible());
         html.put("target", target.values());
         html.put("targetQuery", target.query());
-        html.put("submitTo", (action == Action.REPAIR ? Action.REVEAL : action).path());
+        html.put("submitTo", (action == OperatorAction.REPAIR ? OperatorAction.REVEAL : action).path());
     }
 }

@@ -36,7 +36,7 @@ record Actions(Backend backend) {
 
     record Repaired(boolean done, String explanation, Optional<List<Diff>> changes) {}
 
-    Record run(Action action, Parameters in, Consumer<Progress> listener) {
+    Record run(OperatorAction action, Parameters in, Consumer<Progress> listener) {
         OutboxOperations operations = backend.operations;
         Intent intent = in.intent();
         Consumer<BulkOutcome> progress = outcome -> listener.accept(Progress.of(false, outcome));
@@ -89,7 +89,7 @@ record Actions(Backend backend) {
     }
 
     private static EventCriteria quarantined(Parameters in) {
-        if (!in.flag("all") && in.only(Route.FILTERS).values().isEmpty()) {
+        if (!in.flag("all") && in.only(ConsoleRoute.FILTERS).values().isEmpty()) {
             throw HttpError.badRequest("Give a filter, or set 'all' to true.");
         }
         return in.criteria(EventState.QUARANTINED);

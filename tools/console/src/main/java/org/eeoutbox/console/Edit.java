@@ -60,7 +60,7 @@ record Edit(EventContent before, EventContent after, boolean parked) {
             throw HttpError.badRequest("This payload cannot be stored as text in " + type
                     + ". Encode or encrypt it as the application does, and use the encoding base64.");
         } else if (JSON.matcher(type).matches()) {
-            JsonText.validate("The payload", text);
+            ConsoleJson.validate("The payload", text);
         }
         return text.getBytes(UTF_8);
     }
@@ -70,7 +70,7 @@ record Edit(EventContent before, EventContent after, boolean parked) {
         String headers = after.headers().orElseThrow();
         if (!headers.equals(before.headers().orElse("{}"))) {
             Map<String, String> parsed = new TreeMap<>();
-            JsonText.object("'headers'", headers).forEach((name, value) -> parsed.put(name, JsonText.unquoted(value)));
+            ConsoleJson.object("'headers'", headers).forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
             storedMetadata().forEach(name -> parsed.putIfAbsent(name, ""));
             boolean samePayload =
                     Arrays.equals(before.payload().orElse(null), after.payload().orElse(null));
@@ -82,7 +82,7 @@ record Edit(EventContent before, EventContent after, boolean parked) {
     /** A repair keeps these headers of a parked event unless it empties them, but the diff shows them as removed. */
     private List<String> storedMetadata() {
         try {
-            return JsonText.object("'headers'", before.headers().orElse("{}")).keySet().stream()
+            return ConsoleJson.object("'headers'", before.headers().orElse("{}")).keySet().stream()
                     .filter(name -> parked && ParkingChannel.isMetadata(name))
                     .toList();
         } catch (HttpError damaged) {

@@ -36,7 +36,7 @@ final class HtmlResponse {
     }
 
     /** Offers all the route's parameters as {@code in}, for filling a form. */
-    void putInput(Route route, Parameters in) {
+    void putInput(ConsoleRoute route, Parameters in) {
         put(
                 "in",
                 route.parameters().stream()

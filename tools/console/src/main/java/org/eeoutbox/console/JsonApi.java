@@ -14,18 +14,18 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
             exchange.write(200, JSON, Resources.text(path));
             return;
         }
-        Route route = Route.at(path);
+        ConsoleRoute route = ConsoleRoute.at(path);
         if (route instanceof Query query) {
             exchange.allow("GET", "HEAD");
             Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(query);
             Parameters routed = query == Query.SEARCH ? Search.inTenantsStore(backend, in) : in;
             send(200, JSON, new Queries(backend.in(backend.storeFor(routed))).run(query, in));
         } else {
-            act((Action) route);
+            act((OperatorAction) route);
         }
     }
 
-    private void act(Action action) throws IOException {
+    private void act(OperatorAction action) throws IOException {
         exchange.requireOperator();
         exchange.allow("POST");
         Csrf.checkApi(exchange.request);
@@ -59,11 +59,11 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
     }
 
     private void send(int status, String type, Object result) {
-        exchange.write(status, type, JsonText.write(result) + "\n");
+        exchange.write(status, type, ConsoleJson.write(result) + "\n");
     }
 
     @Override
     public void fail(HttpError error) {
-        exchange.write(error.status, "application/problem+json", JsonText.write(error.problem()) + "\n");
+        exchange.write(error.status, "application/problem+json", ConsoleJson.write(error.problem()) + "\n");
     }
 }

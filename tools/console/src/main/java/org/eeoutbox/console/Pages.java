@@ -31,12 +31,12 @@ final class Pages implements Frontend {
 
     @Override
     public void serve(String path) throws IOException {
-        Route route = path.isEmpty() ? Query.OVERVIEW : Route.at(path);
+        ConsoleRoute route = path.isEmpty() ? Query.OVERVIEW : ConsoleRoute.at(path);
         html.put("page", route.path());
         if (route instanceof Query query) {
             show(query);
         } else {
-            act((Action) route);
+            act((OperatorAction) route);
         }
     }
 
@@ -56,11 +56,11 @@ final class Pages implements Frontend {
         html.put("searched", in.state());
         html.put(
                 "filters",
-                in.only(Route.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))
+                in.only(ConsoleRoute.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))
                         .query());
         html.put(
                 "listQuery",
-                in.only("state id limit includeParked " + Route.FILTERS).query());
+                in.only("state id limit includeParked " + ConsoleRoute.FILTERS).query());
         try {
             if (query == Query.EVENTS || query == Query.SCHEDULED) {
                 prepareList(query, store, in);
@@ -74,8 +74,8 @@ final class Pages implements Frontend {
                 html.put("events", Finder.blockersFirst(aggregate));
             }
             if (result instanceof Queries.Channels overview) {
-                html.put("chartData", JsonText.write(overview));
-                html.put("lagData", JsonText.write(LagPoint.byChannel(overview)));
+                html.put("chartData", ConsoleJson.write(overview));
+                html.put("lagData", ConsoleJson.write(LagPoint.byChannel(overview)));
                 html.put("dashboard", dashboards.put(storeName(in), overview));
             } else {
                 countTrouble(store, in);
@@ -110,7 +110,7 @@ final class Pages implements Frontend {
         html.put("dashboard", dashboards.get(storeName(in), store).orElse(null));
     }
 
-    private void warnOfPrivileges(Route page, Backend store, Parameters in) {
+    private void warnOfPrivileges(ConsoleRoute page, Backend store, Parameters in) {
         if (exchange.isOperator()) {
             html.put(
                     "missingPrivileges",
@@ -157,7 +157,7 @@ final class Pages implements Frontend {
         }
     }
 
-    private void act(Action action) throws IOException {
+    private void act(OperatorAction action) throws IOException {
         exchange.requireOperator();
         exchange.allow("GET", "HEAD", "POST");
         html.put("csrf", Csrf.token(exchange.request, exchange.response));
@@ -165,8 +165,8 @@ final class Pages implements Frontend {
             Map<String, String> values = RequestReader.form(exchange.request);
             Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
             html.put("expected", values.remove("expected"));
-            Optional<Instant> shownAt = new Parameters(values).time(Submission.FIELD);
-            html.put(Submission.FIELD, values.remove(Submission.FIELD));
+            Optional<Instant> shownAt = new Parameters(values).time(SubmittedForm.FIELD);
+            html.put(SubmittedForm.FIELD, values.remove(SubmittedForm.FIELD));
             Parameters in = new Parameters(values).checkedFor(action);
             Backend store = new StoreChoice(backend, html).choose(action, in);
             new ActionPages(store, html, action).submit(in, shownAt);

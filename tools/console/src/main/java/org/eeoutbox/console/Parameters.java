@@ -32,7 +32,7 @@ record Parameters(Map<String, String> values) {
     private static final Pattern ID = Pattern.compile(
             "(?i)(?:urn:uuid:)?\\{?(\\p{XDigit}{8})-?(\\p{XDigit}{4})-?(\\p{XDigit}{4})-?(\\p{XDigit}{4})-?(\\p{XDigit}{12})}?");
 
-    Parameters checkedFor(Route route) {
+    Parameters checkedFor(ConsoleRoute route) {
         for (String name : values.keySet()) {
             if (!route.parameters().contains(name)) {
                 throw HttpError.badRequest(
@@ -160,7 +160,7 @@ record Parameters(Map<String, String> values) {
     /** The named parameters that have a value. */
     Parameters only(String spaceSeparated) {
         Map<String, String> kept = new LinkedHashMap<>();
-        Route.names(spaceSeparated).forEach(name -> optional(name).ifPresent(value -> kept.put(name, value)));
+        ConsoleRoute.names(spaceSeparated).forEach(name -> optional(name).ifPresent(value -> kept.put(name, value)));
         return new Parameters(kept);
     }
 

@@ -26,9 +26,9 @@ final class PrivilegeNotices {
     }
 
     /** The eraser's role is for selected users, so only the forms of an erasure mention it. */
-    Optional<String> on(Route page, String store, Backend backend) {
+    Optional<String> on(ConsoleRoute page, String store, Backend backend) {
         Optional<String> notice = missing(new Key(store, "outbox_operator"), backend);
-        return page == Action.ERASE || page == Action.ERASE_EVENT
+        return page == OperatorAction.ERASE || page == OperatorAction.ERASE_EVENT
                 ? notice.or(() -> missing(new Key(store, "outbox_eraser"), backend))
                 : notice;
     }

@@ -3,15 +3,15 @@ package org.eeoutbox.console;
 import java.util.List;
 
 /** What viewers and operators can read. */
-enum Query implements Route {
+enum Query implements ConsoleRoute {
     OVERVIEW("Overview", ""),
     QUARANTINE("Quarantine", ""),
     EVENTS("Events", "state " + FILTERS + " includeParked limit cursor"),
-    SCHEDULED("Scheduled", Route.AGGREGATE + " type limit cursor"),
+    SCHEDULED("Scheduled", ConsoleRoute.AGGREGATE + " type limit cursor"),
     EVENT("Event", "id consumer"),
     SEARCH("Search", "id tenant"),
     AGGREGATE("Aggregate", "aggregateType aggregateId tenant limit cursor"),
-    TIMELINE("Timeline", Route.AGGREGATE + " limit cursor"),
+    TIMELINE("Timeline", ConsoleRoute.AGGREGATE + " limit cursor"),
     CONSUMERS("Consumers", ""),
     AUDIT("Audit log", "id limit cursor");
 
@@ -25,6 +25,6 @@ enum Query implements Route {
 
     @Override
     public List<String> parameters() {
-        return Route.names(parameters + " store");
+        return ConsoleRoute.names(parameters + " store");
     }
 }

@@ -35,11 +35,11 @@ final class RequestReader {
 
     static Map<String, String> json(HttpServletRequest request) throws IOException {
         Map<String, String> values = query(request);
-        JsonText.object("The request body", body(request)).forEach((name, value) -> {
+        ConsoleJson.object("The request body", body(request)).forEach((name, value) -> {
             if (value.getValueType() == JsonValue.ValueType.NULL) {
                 throw HttpError.badRequest("'%.50s' is null. Give it a value, or omit it.".formatted(name));
             }
-            add(values, name, JsonText.unquoted(value));
+            add(values, name, ConsoleJson.unquoted(value));
         });
         return values;
     }

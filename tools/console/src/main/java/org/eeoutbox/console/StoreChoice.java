@@ -10,11 +10,11 @@ import org.eeoutbox.spi.Tenants;
 record StoreChoice(Backend backend, HtmlResponse html) {
 
     /** The pages that need no event or aggregate, and so exist in every store. */
-    private static final Set<Route> LISTS =
+    private static final Set<ConsoleRoute> LISTS =
             Set.of(Query.QUARANTINE, Query.EVENTS, Query.SCHEDULED, Query.CONSUMERS, Query.AUDIT);
 
     /** Reaches no database, so that the page of an unavailable store still leads to the others. */
-    Backend choose(Route route, Parameters in) {
+    Backend choose(ConsoleRoute route, Parameters in) {
         html.put("tenants", backend.tenants || in.optional("tenant").isPresent());
         List<String> names = backend.tenants ? backend.operations.stores() : List.of();
         html.put("manyStores", names.size() > 1);

@@ -1,5 +1,5 @@
 /**
- * The web console. Each {@code Query} and {@code Action} has a page and a JSON route, which share their parameters and
+ * The web console. Each {@code Query} and {@code OperatorAction} has a page and a JSON route, which share their parameters and
  * results. Applications call nothing here.
  */
 @NullMarked

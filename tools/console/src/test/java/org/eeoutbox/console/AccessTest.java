@@ -41,7 +41,7 @@ class AccessTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource
-    void actingNeedsTheOperatorRole(Action action) {
+    void actingNeedsTheOperatorRole(OperatorAction action) {
         makePossible(action);
         assertThat(statuses(client -> client.get(url(action)))).containsExactly(401, 403, 403, 403, 200);
         assertThat(TABLES.audited()).isEmpty();
@@ -60,9 +60,9 @@ class AccessTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource
-    void actingNeedsCsrfProtectionAndAReason(Action action) {
+    void actingNeedsCsrfProtectionAndAReason(OperatorAction action) {
         String token = token();
-        String json = JsonText.write(valid(action).values());
+        String json = ConsoleJson.write(valid(action).values());
         assertThat(Stream.of(
                                 OPERATOR.form(url(action), Map.of()),
                                 OPERATOR.form(url(action), Map.of("csrf", "0".repeat(64))),

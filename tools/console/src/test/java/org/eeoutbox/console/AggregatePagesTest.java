@@ -32,7 +32,7 @@ class AggregatePagesTest extends EmbeddedConsole {
         TABLES.sql("DELETE FROM outbox_audit");
         TABLES.park("orders@billing", Tables.PUBLISHED.toString());
         TABLES.sql("UPDATE outbox_published SET channel = 'orders'");
-        Route.names("quarantine published blocked")
+        ConsoleRoute.names("quarantine published blocked")
                 .forEach(table ->
                         TABLES.sql("UPDATE outbox_" + table + " SET aggregatetype = 'order', aggregateid = '42'"));
         TABLES.sql("UPDATE outbox_quarantine SET stack_trace = ?", "at Billing.bill " + Tables.MARKUP);

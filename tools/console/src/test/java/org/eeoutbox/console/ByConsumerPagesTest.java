@@ -17,7 +17,7 @@ class ByConsumerPagesTest extends EmbeddedConsole {
 
     @BeforeEach
     void publishAndPark() {
-        Route.names("waiting quarantine published blocked audit inbox")
+        ConsoleRoute.names("waiting quarantine published blocked audit inbox")
                 .forEach(table -> TABLES.sql("DELETE FROM outbox_" + table));
         for (String channel : List.of("orders", "orders@shipping")) {
             TABLES.sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", channel);

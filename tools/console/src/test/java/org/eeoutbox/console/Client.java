@@ -62,7 +62,7 @@ final class Client {
 
         /** The last line, which is the result. */
         JsonObject json() {
-            return JsonText.object("The response", body().lines().reduce("", (earlier, later) -> later));
+            return ConsoleJson.object("The response", body().lines().reduce("", (earlier, later) -> later));
         }
     }
 
@@ -92,7 +92,7 @@ final class Client {
     }
 
     Reply api(String action, Map<String, ?> body) {
-        return api(action, JsonText.write(body));
+        return api(action, ConsoleJson.write(body));
     }
 
     Reply api(String action, String body) {

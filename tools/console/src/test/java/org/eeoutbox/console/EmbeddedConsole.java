@@ -46,19 +46,19 @@ abstract class EmbeddedConsole {
     }
 
     /** Parameters with which a route finds the blocked aggregate. */
-    static Parameters valid(Route route) {
+    static Parameters valid(ConsoleRoute route) {
         Map<String, String> values = new HashMap<>();
-        Route.names("channel aggregateType aggregateId type consumer reason")
+        ConsoleRoute.names("channel aggregateType aggregateId type consumer reason")
                 .forEach(name -> values.put(name, Tables.MARKUP));
         values.put(
                 "id",
-                (route == Action.ERASE_EVENT || route == Action.REPROCESS ? Tables.PUBLISHED : Tables.POISON)
+                (route == OperatorAction.ERASE_EVENT || route == OperatorAction.REPROCESS ? Tables.PUBLISHED : Tables.POISON)
                         .toString());
         values.put("ids", Tables.POISON.toString());
         values.put("from", "2020-01-01");
-        values.put("payload", JsonText.write(List.of(Tables.MARKUP)));
+        values.put("payload", ConsoleJson.write(List.of(Tables.MARKUP)));
         values.put("includeUnpublished", "true");
-        if (route != Action.REPROCESS && route != Action.PAUSE_CONSUMER && route != Action.RESUME_CONSUMER) {
+        if (route != OperatorAction.REPROCESS && route != OperatorAction.PAUSE_CONSUMER && route != OperatorAction.RESUME_CONSUMER) {
             values.remove("consumer");
         }
         values.keySet().retainAll(route.parameters());
@@ -66,20 +66,20 @@ abstract class EmbeddedConsole {
     }
 
     /** Gives an action something to do with its valid parameters. */
-    static void makePossible(Action action) {
-        if (action == Action.RESUME) {
+    static void makePossible(OperatorAction action) {
+        if (action == OperatorAction.RESUME) {
             TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
-        } else if (action == Action.REPROCESS) {
+        } else if (action == OperatorAction.REPROCESS) {
             TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
-        } else if (action == Action.PAUSE_CONSUMER) {
+        } else if (action == OperatorAction.PAUSE_CONSUMER) {
             TABLES.subscribe(Tables.MARKUP, Tables.MARKUP, true);
-        } else if (action == Action.RESUME_CONSUMER) {
-            makePossible(Action.PAUSE_CONSUMER);
+        } else if (action == OperatorAction.RESUME_CONSUMER) {
+            makePossible(OperatorAction.PAUSE_CONSUMER);
             TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW()");
         }
     }
 
-    static String url(Route route) {
+    static String url(ConsoleRoute route) {
         return route.path() + "?" + valid(route).query();
     }
 

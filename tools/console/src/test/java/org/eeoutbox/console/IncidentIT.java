@@ -317,7 +317,7 @@ class IncidentIT {
 
     private List<String> statesInOutboxctl() throws IOException {
         List<String> states = new ArrayList<>();
-        JsonObject aggregate = JsonText.object("The output", operate("inspect", order, "--output", "json"))
+        JsonObject aggregate = ConsoleJson.object("The output", operate("inspect", order, "--output", "json"))
                 .getJsonObject("aggregate");
         for (JsonObject event : aggregate.getJsonArray("events").getValuesAs(JsonObject.class)) {
             for (JsonObject consumer : event.getJsonArray("consumers").getValuesAs(JsonObject.class)) {

@@ -42,10 +42,10 @@ class InputTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource
-    void submittedMarkupStaysText(Action action) {
+    void submittedMarkupStaysText(OperatorAction action) {
         Parameters fields = valid(action).with("csrf", token());
         for (String name : action.parameters()) {
-            Parameters dry = action == Action.REVEAL ? fields : fields.with("dryRun", "true");
+            Parameters dry = action == OperatorAction.REVEAL ? fields : fields.with("dryRun", "true");
             assertNoMarkup(OPERATOR.send(
                     OPERATOR.form(action.path(), dry.with(name, Tables.MARKUP).values())));
         }
@@ -126,7 +126,7 @@ class InputTest extends EmbeddedConsole {
     @ValueSource(strings = {"/shop/ops/", "/filtered/ops/"})
     void formsKeepTheirText(String base) {
         Client client = new Client(BASE.resolve(base), "operator");
-        client.submit(client.get(url(Action.PAUSE)), REASON);
+        client.submit(client.get(url(OperatorAction.PAUSE)), REASON);
         assertThat(TABLES.sql("SELECT reason FROM outbox_audit WHERE action = 'pause' AND detail IS NULL"))
                 .containsExactly(Tables.MARKUP);
     }

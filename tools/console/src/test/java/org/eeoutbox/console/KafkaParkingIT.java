@@ -168,7 +168,7 @@ class KafkaParkingIT {
                         + " FROM outbox_quarantine ORDER BY position",
                 "orders@billing key key-7 " + HexFormat.of().formatHex(json),
                 "orders@billing record without key " + HexFormat.of().formatHex(garbage));
-        JsonObject headers = JsonText.object(
+        JsonObject headers = ConsoleJson.object(
                 "The headers",
                 rows("SELECT headers FROM outbox_quarantine WHERE aggregateid = 'key-7'")
                         .get(0));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OpenApiTest extends EmbeddedConsole {
 
     private static final JsonObject DOCUMENT =
-            JsonText.object("openapi.json", VIEWER.get("api/openapi.json").body());
+            ConsoleJson.object("openapi.json", VIEWER.get("api/openapi.json").body());
 
     private static JsonObject at(String pointer) {
         return DOCUMENT.getValue(pointer).asJsonObject();
@@ -27,7 +27,7 @@ class OpenApiTest extends EmbeddedConsole {
     @Test
     void listsExactlyTheRoutes() {
         assertThat(at("/paths"))
-                .containsOnlyKeys(Route.all().map(route -> "/" + route.path()).toList());
+                .containsOnlyKeys(ConsoleRoute.all().map(route -> "/" + route.path()).toList());
     }
 
     @ParameterizedTest
@@ -43,15 +43,15 @@ class OpenApiTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource
-    void describesEachAction(Action action) {
+    void describesEachAction(OperatorAction action) {
         String operation = "/paths/~1" + action.path() + "/post";
         assertThat(at(operation + "/requestBody/content/application~1json/schema/properties"))
                 .containsOnlyKeys(action.parameters());
         Parameters body =
-                action == Action.REVEAL ? valid(action) : valid(action).with("dryRun", "true");
+                action == OperatorAction.REVEAL ? valid(action) : valid(action).with("dryRun", "true");
         Reply reply = OPERATOR.api(action.path(), body.values());
         assertResponse(operation + "/responses/" + reply.status(), reply);
-        assertThat(reply.body().lines()).allMatch(line -> action == Action.REVEAL || line.contains("\"dryRun\":true"));
+        assertThat(reply.body().lines()).allMatch(line -> action == OperatorAction.REVEAL || line.contains("\"dryRun\":true"));
         assertThat(reply.json().getString("explanation", "Dry run")).startsWith("Dry run");
         assertThat(TABLES.audited()).isSubsetOf("reveal");
     }
@@ -90,7 +90,7 @@ class OpenApiTest extends EmbeddedConsole {
 
     @Test
     void describesPausedConsumers() {
-        makePossible(Action.RESUME_CONSUMER);
+        makePossible(OperatorAction.RESUME_CONSUMER);
         Reply reply = VIEWER.get("api/overview");
 
         assertResponse("/paths/~1overview/get/responses/200", reply);

@@ -70,7 +70,7 @@ class OverviewTest extends EmbeddedConsole {
         }
 
         TABLES.sql("UPDATE outbox_channel SET paused_since = NULL");
-        Route.names("quarantine blocked").forEach(table -> TABLES.sql("DELETE FROM outbox_" + table));
+        ConsoleRoute.names("quarantine blocked").forEach(table -> TABLES.sql("DELETE FROM outbox_" + table));
         NANOS.addAndGet(DashboardCache.MAX_AGE.toNanos());
         assertThat(VIEWER.get("audit").html().select("nav .badge")).isEmpty();
     }
@@ -86,7 +86,7 @@ class OverviewTest extends EmbeddedConsole {
         VIEWER.get("");
         assertThat(count.get()).isEqualTo("1");
 
-        OPERATOR.api("discard", valid(Action.DISCARD).values());
+        OPERATOR.api("discard", valid(OperatorAction.DISCARD).values());
         assertThat(count.get()).isEmpty();
     }
 

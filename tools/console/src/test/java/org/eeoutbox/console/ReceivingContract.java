@@ -159,7 +159,7 @@ abstract class ReceivingContract {
     }
 
     private String status(String check) {
-        return JsonText.object("Health", anonymous.get(check).body()).getString("status");
+        return ConsoleJson.object("Health", anonymous.get(check).body()).getString("status");
     }
 
     private void awaitNotReceiving(String channel, String cause, boolean unready) {
@@ -208,7 +208,7 @@ abstract class ReceivingContract {
     }
 
     String health(String channel) {
-        JsonObject health = JsonText.object("Health", anonymous.get("/health").body());
+        JsonObject health = ConsoleJson.object("Health", anonymous.get("/health").body());
         return find(health, "checks", "name", "outbox-channels")
                 .getJsonObject("data")
                 .getString("incoming " + channel);

@@ -85,11 +85,11 @@ class ReloadTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REVEAL")
-    void noActionRunsTwice(Action action) {
+    void noActionRunsTwice(OperatorAction action) {
         makePossible(action);
         // An erasure redacts this reason, which contains the aggregate's ID.
         Map<String, String> fields =
-                action == Action.ERASE ? Map.of("reason", Tables.MARKUP, "includeUnpublished", "true") : REASON;
+                action == OperatorAction.ERASE ? Map.of("reason", Tables.MARKUP, "includeUnpublished", "true") : REASON;
         Reply form = lastForm(url(action), fields);
         assertThat(OPERATOR.submit(form, fields).html().select(".notice.ok")).hasSize(1);
         List<String> audited = TABLES.audited();
@@ -131,7 +131,7 @@ class ReloadTest extends EmbeddedConsole {
                 reprocessing(Tables.PUBLISHED, "shipping"),
                 OPERATOR.get("discard?id=" + unordered.get(0)),
                 OPERATOR.get("discard?id=" + unordered.get(1)),
-                OPERATOR.get(url(Action.PAUSE)),
+                OPERATOR.get(url(OperatorAction.PAUSE)),
                 OPERATOR.get("pause?channel=orders"));
 
         tabs.forEach(tab -> OPERATOR.submit(tab, REASON));
@@ -142,7 +142,7 @@ class ReloadTest extends EmbeddedConsole {
     @Test
     void eachRequestOfAScriptRuns() {
         AggregatePagesTest.parkOrder42();
-        Parameters in = valid(Action.REPROCESS).with("consumer", "shipping");
+        Parameters in = valid(OperatorAction.REPROCESS).with("consumer", "shipping");
 
         for (int i = 0; i < 2; i++) {
             Reply page = OPERATOR.send(

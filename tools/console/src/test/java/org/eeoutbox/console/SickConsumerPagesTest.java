@@ -40,7 +40,7 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
 
-        assertThat(JsonText.object("lags", points).getJsonArray(Tables.MARKUP).getValuesAs(JsonObject.class))
+        assertThat(ConsoleJson.object("lags", points).getJsonArray(Tables.MARKUP).getValuesAs(JsonObject.class))
                 .map(point -> point.containsKey("lag") ? point.getInt("lag") + " s" : "gap")
                 .containsExactly("7 s", "gap");
     }
@@ -64,7 +64,7 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         assertThat(OPERATOR.get("event?id=" + Tables.POISON).text()).contains("Events waiting behind it: 4.");
         assertThat(OPERATOR.get(url(Query.TIMELINE)).text()).contains("Events waiting behind it: 4.");
-        for (Action action : List.of(Action.DISCARD, Action.SKIP)) {
+        for (OperatorAction action : List.of(OperatorAction.DISCARD, OperatorAction.SKIP)) {
             assertThat(OPERATOR.api(
                                     action.path(),
                                     valid(action).with("dryRun", "true").values())

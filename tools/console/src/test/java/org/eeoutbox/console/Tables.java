@@ -37,7 +37,7 @@ final class Tables {
     }
 
     void reset() {
-        Route.names("event waiting quarantine published blocked audit channel shard inbox consumer subscription")
+        ConsoleRoute.names("event waiting quarantine published blocked audit channel shard inbox consumer subscription")
                 .forEach(table -> sql("DELETE FROM outbox_" + table));
         sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", MARKUP);
         sql("INSERT INTO outbox_shard (channel, shard) VALUES (?, 0)", MARKUP);
@@ -81,17 +81,17 @@ final class Tables {
 
     /** Turns the blocked aggregate's events into parked ones. */
     void park(String channel, String originalId) {
-        Route.names("waiting quarantine published blocked channel shard")
+        ConsoleRoute.names("waiting quarantine published blocked channel shard")
                 .forEach(table -> sql("UPDATE outbox_" + table + " SET channel = ?", channel));
-        sql("UPDATE outbox_quarantine SET headers = ?", JsonText.write(Map.of("ce.id", originalId, "ce.type", "paid")));
+        sql("UPDATE outbox_quarantine SET headers = ?", ConsoleJson.write(Map.of("ce.id", originalId, "ce.type", "paid")));
     }
 
     /** Gives the blocked aggregate to a tenant. */
     void assign(String tenant) {
-        String headers = JsonText.write(Map.of("outbox_extensions", "outboxtenant", "outboxtenant", tenant));
-        Route.names("waiting quarantine published")
+        String headers = ConsoleJson.write(Map.of("outbox_extensions", "outboxtenant", "outboxtenant", tenant));
+        ConsoleRoute.names("waiting quarantine published")
                 .forEach(table -> sql("UPDATE outbox_" + table + " SET headers = ?", headers));
-        Route.names("waiting quarantine published blocked audit")
+        ConsoleRoute.names("waiting quarantine published blocked audit")
                 .forEach(table -> sql(
                         "UPDATE outbox_" + table + " SET aggregateid = ?",
                         QualifiedId.of(tenant, MARKUP).stored()));
@@ -143,7 +143,7 @@ final class Tables {
                 MARKUP,
                 id,
                 PAYLOAD.getBytes(UTF_8),
-                JsonText.write(Map.of("note", MARKUP)));
+                ConsoleJson.write(Map.of("note", MARKUP)));
     }
 
     EventContent poison() {

@@ -24,7 +24,7 @@ class TenantPagesTest extends EmbeddedConsole {
         TenantStores.reset();
     }
 
-    private static Parameters inStore(Route route) {
+    private static Parameters inStore(ConsoleRoute route) {
         Parameters in = valid(route).with("store", MARKUP);
         return route.parameters().contains("tenant") ? in.with("tenant", MARKUP) : in;
     }
@@ -53,11 +53,11 @@ class TenantPagesTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @EnumSource
-    void everyActionStaysInItsStore(Action action) {
+    void everyActionStaysInItsStore(OperatorAction action) {
         Reply page = CLIENT.get(action.path() + "?" + inStore(action).query());
         assertKeepsTheStore(page);
         Map<String, String> fields =
-                action == Action.ERASE ? Map.of("reason", "r", "includeUnpublished", "true") : REASON;
+                action == OperatorAction.ERASE ? Map.of("reason", "r", "includeUnpublished", "true") : REASON;
         for (int step = 0; step < 3 && page.html().selectFirst("form[method=post]") != null; step++) {
             page = CLIENT.submit(page, fields);
             assertKeepsTheStore(page);
@@ -78,7 +78,7 @@ class TenantPagesTest extends EmbeddedConsole {
         assertThat(page.html().select("tbody [title=Tenant]").text()).isEqualTo(MARKUP);
         assertThat(page.html().select("input[name=tenant]").val()).isEqualTo(MARKUP);
         assertThat(CLIENT.get("api/events?" + OF_TENANT).json().getValue("/items/0/tenant"))
-                .extracting(JsonText::unquoted)
+                .extracting(ConsoleJson::unquoted)
                 .isEqualTo(MARKUP);
         assertThat(CLIENT.get("events?store=default&" + OF_TENANT).text()).contains("No quarantined events match");
     }
@@ -98,7 +98,7 @@ class TenantPagesTest extends EmbeddedConsole {
     void rowsWithoutATenantCanBeErasedAlone() {
         SHARED.quarantineUnordered(1);
         Reply preview =
-                CLIENT.submit(CLIENT.get(url(Action.ERASE)), Map.of("reason", "r", "includeUnpublished", "true"));
+                CLIENT.submit(CLIENT.get(url(OperatorAction.ERASE)), Map.of("reason", "r", "includeUnpublished", "true"));
         assertThat(preview.html().select("form[method=post] button").text()).isEqualTo("Erase only these rows");
 
         assertThat(CLIENT.submit(preview, Map.of()).text()).contains("which is kept: 'small'");
@@ -133,12 +133,12 @@ class TenantPagesTest extends EmbeddedConsole {
         for (String store : new String[] {"other", ""}) {
             assertThat(CLIENT.api(
                                     "pause",
-                                    valid(Action.PAUSE).with("store", store).values())
+                                    valid(OperatorAction.PAUSE).with("store", store).values())
                             .status())
                     .isEqualTo(400);
             assertThat(CLIENT.api(
                                     "erase",
-                                    valid(Action.ERASE).with("tenant", store).values())
+                                    valid(OperatorAction.ERASE).with("tenant", store).values())
                             .status())
                     .isEqualTo(400);
         }

@@ -20,7 +20,7 @@ class TwoFailingConsumersPagesTest extends EmbeddedConsole {
 
     @BeforeEach
     void quarantine() {
-        Route.names("waiting quarantine published blocked")
+        ConsoleRoute.names("waiting quarantine published blocked")
                 .forEach(table -> TABLES.sql("UPDATE outbox_" + table
                         + " SET channel = 'orders', aggregatetype = 'order', aggregateid = '42'"));
         TABLES.sql("UPDATE outbox_quarantine SET failed_consumer = 'billing'");

@@ -55,7 +55,7 @@ class WorkflowTest extends EmbeddedConsole {
 
     @Test
     void aTombstoneMustComeWithoutAPayload() {
-        Parameters tombstone = valid(Action.REPAIR).with("encoding", "none");
+        Parameters tombstone = valid(OperatorAction.REPAIR).with("encoding", "none");
         assertThat(OPERATOR.api("repair", tombstone.values()).status()).isEqualTo(400);
         assertThat(OPERATOR.submit(editor(), Map.of("encoding", "none")).text()).contains("Clear the payload");
         assertThat(TABLES.poison().payload()).isPresent();
@@ -68,7 +68,7 @@ class WorkflowTest extends EmbeddedConsole {
 
     @Test
     void refusalsAndMistypedChannelsAreErrors() {
-        assertThat(OPERATOR.api("resume", valid(Action.RESUME).values()).status())
+        assertThat(OPERATOR.api("resume", valid(OperatorAction.RESUME).values()).status())
                 .isEqualTo(409);
         assertThat(OPERATOR.api("discard-all", Map.of("channel", "typo", "reason", "r"))
                         .json()
@@ -82,11 +82,11 @@ class WorkflowTest extends EmbeddedConsole {
         TABLES.sql("UPDATE outbox_quarantine SET content_type = ?", AesGcmProtector.CONTENT_TYPE);
         Reply refused = OPERATOR.api(
                 "repair",
-                valid(Action.REPAIR).with("contentType", "application/json").values());
+                valid(OperatorAction.REPAIR).with("contentType", "application/json").values());
         assertThat(refused.json().getString("detail")).contains("encrypted", "outboxctl");
 
         TABLES.sql("UPDATE outbox_quarantine SET content_type = 'application/octet-stream'");
-        assertThat(OPERATOR.api("repair", valid(Action.REPAIR).values()).status())
+        assertThat(OPERATOR.api("repair", valid(OperatorAction.REPAIR).values()).status())
                 .isEqualTo(400);
         assertThat(TABLES.audited()).isEmpty();
     }
@@ -119,7 +119,7 @@ class WorkflowTest extends EmbeddedConsole {
 
     @Test
     void erasingUnpublishedEventsNeedsTheCheckbox() {
-        Reply form = OPERATOR.get(url(Action.ERASE));
+        Reply form = OPERATOR.get(url(OperatorAction.ERASE));
         Reply refused = confirm(form);
         assertThat(refused.text()).contains("Preview with unpublished events").doesNotContain("--include");
         assertThat(confirm(refused).text()).contains("If you confirm");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Demand<M> {
 
-    private final Receiver<M> receiver;
+    private final BrokerReceiver<M> receiver;
     private final Consumer<M> subscriber;
     private final Executor delivery;
     private long requested;
@@ -20,7 +20,7 @@ final class Demand<M> {
     private boolean emitting;
     private boolean closed;
 
-    Demand(Receiver<M> receiver, Consumer<M> subscriber, Executor delivery) {
+    Demand(BrokerReceiver<M> receiver, Consumer<M> subscriber, Executor delivery) {
         this.receiver = receiver;
         this.subscriber = subscriber;
         this.delivery = delivery;

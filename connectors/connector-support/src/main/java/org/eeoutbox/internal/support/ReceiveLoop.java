@@ -12,7 +12,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.eeoutbox.internal.support.Receiver.Recovery;
+import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     /** How long a paused channel stays connected for the acks of its running calls. */
     private static final Duration LAST_CALLS = Duration.ofSeconds(10);
 
-    private final Receiver<M> receiver;
+    private final BrokerReceiver<M> receiver;
     private final Consumer<Throwable> onError;
     private final StatusReporter status;
     private final Demand<M> demand;
@@ -48,7 +48,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
      * @param onError the subscriber's method for an invalid request
      * @param status from {@link IncomingChannels#register}
      */
-    public ReceiveLoop(Receiver<M> receiver, Consumer<M> onNext, Consumer<Throwable> onError, StatusReporter status) {
+    public ReceiveLoop(BrokerReceiver<M> receiver, Consumer<M> onNext, Consumer<Throwable> onError, StatusReporter status) {
         this.receiver = receiver;
         this.onError = onError;
         this.status = status;
@@ -82,7 +82,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     }
 
     /**
-     * Gives a receiver that {@linkplain Receiver#canHoldMessages cannot hold messages} the assignment of a new message. It is
+     * Gives a receiver that {@linkplain BrokerReceiver#canHoldMessages cannot hold messages} the assignment of a new message. It is
      * revoked when a pause disconnects the loop. The broker then delivers the unacked messages again, so the subscriber must drop
      * its own copies.
      *
@@ -92,7 +92,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         return assignment;
     }
 
-    /** Reports that {@link Receiver#poll} may have a message. Never blocks, and never runs the subscriber. */
+    /** Reports that {@link BrokerReceiver#poll} may have a message. Never blocks, and never runs the subscriber. */
     public void wake() {
         demand.wake();
     }
@@ -204,7 +204,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
             assignment = new Assignment();
         }
         status.callBegins();
-        try (Receiver.Client client = receiver.open(this)) {
+        try (BrokerReceiver.Client client = receiver.open(this)) {
             boolean usable = true;
             while (usable && isRunning()) {
                 if (mustDisconnect()) {
@@ -233,7 +233,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         }
     }
 
-    private void report(Receiver.Failure failure) {
+    private void report(BrokerReceiver.Failure failure) {
         if (failure.recovery() == Recovery.RETRY) {
             status.notReceiving(failure.cause());
         } else {

@@ -153,7 +153,7 @@ class ReceiveLoopTest {
         }
     }
 
-    private final class Scripted implements Receiver<String> {
+    private final class Scripted implements BrokerReceiver<String> {
         @Override
         public Client open(ReceiveLoop<String> opener) {
             calls.add("open");

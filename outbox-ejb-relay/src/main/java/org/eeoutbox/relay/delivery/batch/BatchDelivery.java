@@ -23,7 +23,7 @@ import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
@@ -135,7 +135,7 @@ public final class BatchDelivery implements Batcher {
         return route.admitted() && !(storeWasUnknown && first.store() != null) ? Optional.of(route) : Optional.empty();
     }
 
-    private static @Nullable Tables storeOfRow(Delivery event) {
+    private static @Nullable StoreHandle storeOfRow(Delivery event) {
         LocalRow row = event.row();
         return row == null ? null : row.store();
     }

@@ -14,7 +14,7 @@ import org.eeoutbox.relay.consumer.TypedConsumer.Selection;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,7 @@ final class ConsumerBatch {
         if (!committed || withdrawn) {
             return false;
         }
-        events.forEach(each -> each.member().delivery().entry(consumer.name()).after(Verdict.DONE));
+        events.forEach(each -> each.member().delivery().entry(consumer.name()).after(CallVerdict.DONE));
         return true;
     }
 

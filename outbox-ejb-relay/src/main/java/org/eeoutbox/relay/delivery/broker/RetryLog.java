@@ -5,8 +5,8 @@ import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.delivery.rules.Action;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 
 /** Logs what becomes of a broker's message that has failed. Thread-safe. */
 record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
@@ -36,7 +36,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
                     limiter, channel + " waits", null, event, channel, named(" for", consumer), advice);
         } else {
             // A consumer's own failure has been logged with its stack trace, but not the store's.
-            boolean outage = failure.kind() == Verdict.Kind.OUTAGE;
+            boolean outage = failure.kind() == CallVerdict.Kind.OUTAGE;
             ConsumerLog.RETRYING.limited(
                     limiter,
                     channel,

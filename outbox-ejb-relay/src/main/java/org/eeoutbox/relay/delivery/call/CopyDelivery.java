@@ -20,13 +20,13 @@ import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +140,7 @@ public final class CopyDelivery extends Delivery {
 
     private Action deliver(Entry entry, Watch watch) {
         OutboxEvent row = copy.event();
-        Tables store = copy.store();
+        StoreHandle store = copy.store();
         boolean local = channel.isLocal();
         boolean request = isRequest(row);
         Envelope event = channel.identify(
@@ -154,19 +154,19 @@ public final class CopyDelivery extends Delivery {
         tenant = route.owned().tenant();
         if (route.state() == TenantState.RETIRED) {
             deliveries.drop(route);
-            return entry.after(Verdict.DONE);
+            return entry.after(CallVerdict.DONE);
         }
         if (storeWasUnknown && store() != null) {
-            return entry.after(Verdict.NotCalled.STORE_FOUND);
+            return entry.after(CallVerdict.NotCalled.STORE_FOUND);
         }
         Hold hold = consumer.hold();
         if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, row.message())) {
             Exception reason = new RetryAfterException(
                     "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
-            return entry.after(new Failure(Verdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
+            return entry.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
         }
         if (hold != null && !hold.former().isEmpty() && !request) {
-            Optional<Verdict> instead = new TakenOverCopies(consumer, hold).examine(copy, route);
+            Optional<CallVerdict> instead = new TakenOverCopies(consumer, hold).examine(copy, route);
             if (instead.isPresent()) {
                 return entry.after(instead.get());
             }
@@ -210,7 +210,7 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
-    public @Nullable Tables store() {
+    public @Nullable StoreHandle store() {
         return routes.lastStoreOf(tenant);
     }
 }

@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ public abstract class Delivery implements Affinity {
     protected void runEnded() {}
 
     private Action combined(long now) {
-        Tables needed = store();
+        StoreHandle needed = store();
         Stream<Action> ofConsumers =
                 entries.stream().flatMap(each -> each.pending(now).map(action -> action.of(each.consumer())).stream());
         return Rules.combine(
@@ -121,7 +121,7 @@ public abstract class Delivery implements Affinity {
         return !isDelivered()
                 && all().filter(Entry::isOfLatestRun)
                         .flatMap(each -> each.action().flatMap(Action::failure).stream())
-                        .anyMatch(failure -> failure.kind() == Verdict.Kind.OUTAGE);
+                        .anyMatch(failure -> failure.kind() == CallVerdict.Kind.OUTAGE);
     }
 
     @Override

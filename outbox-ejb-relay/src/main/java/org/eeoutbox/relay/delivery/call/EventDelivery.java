@@ -14,13 +14,13 @@ import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ final class EventDelivery extends Delivery {
         }
         if (channel.isPaused()) {
             // A message waits in memory. A row is released, and is not claimed again until the pause ends.
-            whole().after(Verdict.NotCalled.PAUSED);
+            whole().after(CallVerdict.NotCalled.PAUSED);
             return row() == null;
         }
         boolean storeWasUnknown = store() == null;
@@ -82,11 +82,11 @@ final class EventDelivery extends Delivery {
         }
         if (route.state() == TenantState.RETIRED) {
             channel.drop(route);
-            entries().forEach(each -> each.after(Verdict.DONE));
+            entries().forEach(each -> each.after(CallVerdict.DONE));
             return true;
         }
         if (storeWasUnknown && store() != null) {
-            whole().after(Verdict.NotCalled.STORE_FOUND);
+            whole().after(CallVerdict.NotCalled.STORE_FOUND);
             return true;
         }
         for (Recipient consumer : channel.suspectsLast()) {
@@ -112,7 +112,7 @@ final class EventDelivery extends Delivery {
         try {
             LocalRow row = row();
             if (row != null && !row.isUnchanged()) {
-                return entry.after(Verdict.ABANDONED);
+                return entry.after(CallVerdict.ABANDONED);
             }
             Hold hold = consumer.hold();
             Action held = hold == null ? null : waitBehindParked(consumer, hold, entry, route);
@@ -144,10 +144,10 @@ final class EventDelivery extends Delivery {
             if (failure == null) {
                 return subject == Subject.EVENT && !consumer.isPaused()
                         ? call(consumer, entry, route, Subject.UNDIVERTABLE_EVENT, watch)
-                        : entry.withoutParking(Verdict.NotCalled.PAUSED);
+                        : entry.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
             // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
-            return failure.kind() == Verdict.Kind.WAIT
+            return failure.kind() == CallVerdict.Kind.WAIT
                     ? entry.withoutParking(failure)
                     : consumer.afterOwnFailure(entry, unstorable);
         }
@@ -159,7 +159,7 @@ final class EventDelivery extends Delivery {
             try {
                 return park(consumer, hold, entry, route, null);
             } catch (OutboxMessageException unstorable) {
-                return entry.withoutParking(Verdict.NotCalled.PAUSED);
+                return entry.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
         }
         LocalRow row = row();
@@ -168,10 +168,10 @@ final class EventDelivery extends Delivery {
         }
         for (Route.Queue queue : route.queues()) {
             Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
-            Verdict verdict = hold.examine(route, queue, copy).orElse(null);
+            CallVerdict verdict = hold.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
-                boolean stuck = verdict == Verdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
-                Action action = entry.after(stuck ? Verdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+                boolean stuck = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
+                Action action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
                 return action.is(Action.Type.PARK)
                         ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
                         : action;
@@ -193,15 +193,15 @@ final class EventDelivery extends Delivery {
         for (Route.Queue queue : route.queues()) {
             Supplier<OutboxMessage> copy =
                     () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
-            Verdict verdict = former.next(route, queue)
+            CallVerdict verdict = former.next(route, queue)
                     .flatMap(ahead -> former.hold().examine(route, queue, copy))
                     .orElse(null);
             if (verdict == null) {
                 continue;
             }
             boolean stuck =
-                    verdict == Verdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isBypassed(route));
-            Action action = entry.after(stuck ? Verdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+                    verdict == CallVerdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isBypassed(route));
+            Action action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
             if (!action.is(Action.Type.PARK)) {
                 return action;
             }
@@ -243,7 +243,7 @@ final class EventDelivery extends Delivery {
 
     /** No copy is made if an operator has removed or changed the row. */
     private static Action afterParking(Entry entry, Optional<UUID> copy) {
-        return entry.after(copy.isPresent() ? Verdict.DONE : Verdict.ABANDONED);
+        return entry.after(copy.isPresent() ? CallVerdict.DONE : CallVerdict.ABANDONED);
     }
 
     private @Nullable OutboxEvent original() {
@@ -279,7 +279,7 @@ final class EventDelivery extends Delivery {
     }
 
     @Override
-    public @Nullable Tables store() {
+    public @Nullable StoreHandle store() {
         return routes.lastStoreOf(tenant());
     }
 }

@@ -18,9 +18,9 @@ import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 
 /** Makes the verdict on what a consumer has thrown. Nothing else looks into such an exception. Thread-safe. */
@@ -72,17 +72,17 @@ public final class Judge {
     }
 
     /** Completes the verdict on a call. A consumer may have hidden the cause of its failure, so its store is probed. May block. */
-    Verdict afterCall(TypedConsumer consumer, Failure failure, Route route) {
+    CallVerdict afterCall(TypedConsumer consumer, Failure failure, Route route) {
         Optional<Failure> excused = excuse(failure, route);
         if (excused.isPresent() || !repeats) {
             return excused.orElse(failure);
         }
         // A batch locks the rows of many events in any order. Without the inbox, the call may have committed something.
         if (besideBatches && consumer.isIdempotent() && isConflict(failure.cause())) {
-            return new Verdict.Conflict(failure);
+            return new CallVerdict.Conflict(failure);
         }
         boolean lost = failure.kind() != Kind.OUTAGE && hasLostConnection(failure.cause());
-        return lost ? new Verdict.LostConnection(failure) : failure;
+        return lost ? new CallVerdict.LostConnection(failure) : failure;
     }
 
     /** The same for a call that must not be repeated at once. */

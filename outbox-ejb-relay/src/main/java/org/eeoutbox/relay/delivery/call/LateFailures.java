@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.Call;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 
 /**
  * The permanent failures and requested waits of one consumer's calls whose events were parked before they had ended. The copy's first

@@ -2,19 +2,19 @@ package org.eeoutbox.relay.delivery.call;
 
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /** The row that a local delivery comes from. Operators can remove or change it once its claim has ended. Thread-safe. */
 public final class LocalRow {
 
     private final Claimed row;
-    private final Tables store;
+    private final StoreHandle store;
     private final EmptyQueues queues;
     private volatile boolean claimed = true;
 
     /** The queues are those of the row's claim. */
-    public LocalRow(Claimed row, Tables store, EmptyQueues queues) {
+    public LocalRow(Claimed row, StoreHandle store, EmptyQueues queues) {
         this.row = row;
         this.store = store;
         this.queues = queues;
@@ -24,7 +24,7 @@ public final class LocalRow {
         return row.event();
     }
 
-    public Tables store() {
+    public StoreHandle store() {
         return store;
     }
 

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.route.Tables;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ public final class PauseCheck {
         if (pauses == null || !pauses.isInDoubt()) {
             return false;
         }
-        Tables store = storeOf(event);
+        StoreHandle store = storeOf(event);
         return store != null && (needsDefaultStore(event) || !delivering.contains(store.name()));
     }
 
@@ -75,14 +75,14 @@ public final class PauseCheck {
         return false;
     }
 
-    private static Verdict outage(String where, String consequence) {
+    private static CallVerdict outage(String where, String consequence) {
         Exception cause = new OutboxStoreException("The database is unavailable, so " + consequence + ".");
-        return new Verdict.Failure(Verdict.Kind.OUTAGE, where, cause);
+        return new CallVerdict.Failure(CallVerdict.Kind.OUTAGE, where, cause);
     }
 
     /** Takes note of how a run has ended. */
     void ran(Delivery event) {
-        Tables store = storeOf(event);
+        StoreHandle store = storeOf(event);
         if (store == null) {
             return;
         }
@@ -94,7 +94,7 @@ public final class PauseCheck {
     }
 
     /** Null for a tenant whose store is not known yet. Its run finds that out, and calls nobody. */
-    private @Nullable Tables storeOf(Delivery event) {
+    private @Nullable StoreHandle storeOf(Delivery event) {
         LocalRow row = event.row();
         if (row != null) {
             return row.store();
@@ -112,7 +112,7 @@ public final class PauseCheck {
         if (row != null) {
             return row.store().is(routes.defaultStore());
         }
-        Tables store = routes.hasTenants() ? event.store() : routes.defaultStore();
+        StoreHandle store = routes.hasTenants() ? event.store() : routes.defaultStore();
         return store != null && store.is(routes.defaultStore());
     }
 }

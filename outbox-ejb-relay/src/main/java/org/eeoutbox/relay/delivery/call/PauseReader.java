@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /**
  * Reads the operators' pauses from the default store, and knows whether an outage may have hidden one. Thread-safe.
@@ -29,7 +29,7 @@ public final class PauseReader {
     /** A server's pool logs each connection that it cannot open. */
     private static final long AFTER_FAILURE_NANOS = Duration.ofSeconds(20).toNanos();
 
-    private final Tables store;
+    private final StoreHandle store;
     private final Consumer<Set<String>> apply;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile State state = State.IN_DOUBT;
@@ -39,7 +39,7 @@ public final class PauseReader {
     private long retryAt;
 
     /** {@code apply} is given the own channels of the paused consumers, by one thread at a time. */
-    public PauseReader(Tables store, Consumer<Set<String>> apply) {
+    public PauseReader(StoreHandle store, Consumer<Set<String>> apply) {
         this.store = store;
         this.apply = apply;
     }

@@ -26,8 +26,8 @@ import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
@@ -107,7 +107,7 @@ public final class Recipient {
     Action call(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
         Entry.Timeout earlier = entry.takeTimeout().orElse(null);
         if (earlier != null) {
-            Verdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
+            CallVerdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
             ConsumerTurn turn = turn(route, subject);
             Duration timeout = consumer.channel().settings().timeout().orElse(Duration.ZERO);
             turn.called(timeout.toNanos(), /* ignored= */ false);
@@ -126,7 +126,7 @@ public final class Recipient {
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
-    private Verdict takeTurn(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
+    private CallVerdict takeTurn(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
         ConsumerTurn turn = turn(route, subject);
         Attempt attempt = entry.next(request, turn.isFree());
         TypedConsumer.Selection selection;
@@ -139,7 +139,7 @@ public final class Recipient {
             return judge.afterCall(consumer, failedBeforeCall(route.event(), e), route);
         }
         if (selection.calls().isEmpty()) {
-            return Verdict.DONE;
+            return CallVerdict.DONE;
         }
         Supplier<Optional<Failure>> lateFailure = () -> subject == Subject.NEW_COPY && request.isEmpty()
                 ? lateFailures.take(selection.event())
@@ -148,17 +148,17 @@ public final class Recipient {
         if (late.isPresent()) {
             return late.get();
         }
-        Verdict refusal = paused ? Verdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
-        Verdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
-        boolean waits = verdict == Verdict.NotCalled.DEFERRED || verdict == Verdict.NotCalled.OUTAGE_SUSPECTED;
+        CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
+        CallVerdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
+        boolean waits = verdict == CallVerdict.NotCalled.DEFERRED || verdict == CallVerdict.NotCalled.OUTAGE_SUSPECTED;
         if (waits && judge.isStopping()) {
-            return Verdict.ABANDONED;
+            return CallVerdict.ABANDONED;
         }
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
             return verdict;
         }
         // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
-        Verdict judged = attempt.knownAsLast().get()
+        CallVerdict judged = attempt.knownAsLast().get()
                 ? judge.afterFinalCall(failure, route)
                 : judge.afterCall(consumer, failure, route);
         return turn.failed(judged, entry);
@@ -170,16 +170,16 @@ public final class Recipient {
     }
 
     /** Returns the first failure, which has not been judged yet. */
-    private Verdict callMethods(
+    private CallVerdict callMethods(
             List<Call> calls, Route route, ConsumerTurn turn, Watch watch, Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
         for (Call call : calls) {
             Watch.Admission admission = watch.begin(call, turn);
-            Verdict refusal =
+            CallVerdict refusal =
                     switch (admission) {
-                        case WITHDRAWN -> Verdict.ABANDONED;
+                        case WITHDRAWN -> CallVerdict.ABANDONED;
                         case NO_ROOM -> turn.withoutRoom(watch, this::isWithdrawn);
-                        case STILL_IN_BATCH -> Verdict.NotCalled.STILL_CALLED;
+                        case STILL_IN_BATCH -> CallVerdict.NotCalled.STILL_CALLED;
                         case STILL_BEHIND -> turn.behindOwnCall();
                         case GRANTED, STILL_RUNNING -> null;
                     };
@@ -195,11 +195,11 @@ public final class Recipient {
                 // A call that was left behind may have failed just before this one was admitted.
                 Optional<Failure> late = lateFailure.get();
                 if (late.isPresent()) {
-                    return watch.end() ? late.get() : Verdict.ABANDONED;
+                    return watch.end() ? late.get() : CallVerdict.ABANDONED;
                 }
                 thrown = observed(call, route.scope(), turn);
                 if (!end(call, thrown.orElse(null), turn, watch)) {
-                    return Verdict.ABANDONED;
+                    return CallVerdict.ABANDONED;
                 }
             }
             if (thrown.isPresent()) {
@@ -211,7 +211,7 @@ public final class Recipient {
             return first;
         }
         turn.succeeded();
-        return Verdict.DONE;
+        return CallVerdict.DONE;
     }
 
     /** Returns false if the event has gone on without this call. If it was parked meanwhile, the call's outcome still matters. */
@@ -273,7 +273,7 @@ public final class Recipient {
         Envelope event = call.event();
         if (cause instanceof TenantException) {
             logNoTenant(event, cause);
-        } else if (failure.kind() == Verdict.Kind.WAIT) {
+        } else if (failure.kind() == CallVerdict.Kind.WAIT) {
             String reason = FailureText.withRootCause(cause);
             log(
                     ConsumerLog.WAITS,

@@ -12,8 +12,8 @@ import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.engine.OvertakenException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ record TakenOverCopies(Recipient consumer, Hold hold) {
     }
 
     /** Why the consumer is not called for a copy; empty if it is. */
-    Optional<Verdict> examine(LocalRow copy, Route route) {
+    Optional<CallVerdict> examine(LocalRow copy, Route route) {
         OutboxMessage message = copy.event().message();
         FormerQueue own = queueOf(copy.event());
         Route.Queue queue =
@@ -42,18 +42,18 @@ record TakenOverCopies(Recipient consumer, Hold hold) {
             Exception reason = new RetryAfterException(
                     "Earlier events of its aggregate are parked under another name of its consumer.",
                     BEHIND_OTHER_NAME);
-            return Optional.of(new Failure(Verdict.Kind.WAIT, consumer.name(), reason, BEHIND_OTHER_NAME));
+            return Optional.of(new Failure(CallVerdict.Kind.WAIT, consumer.name(), reason, BEHIND_OTHER_NAME));
         }
         if (own == null) {
             return Optional.empty();
         }
         if (wasTakenByItself(message)) {
             consumer.consumer().drop(route.event().metadata(), route.scope());
-            return Optional.of(Verdict.DONE);
+            return Optional.of(CallVerdict.DONE);
         }
         if (inTurn && isForConsumer(message) && own.isOvertaken(route, queue, message)) {
             Exception reason = new OvertakenException(consumer.name(), own.name());
-            return Optional.of(new Failure(Verdict.Kind.PERMANENT, consumer.name(), reason));
+            return Optional.of(new Failure(CallVerdict.Kind.PERMANENT, consumer.name(), reason));
         }
         return Optional.empty();
     }

@@ -10,9 +10,9 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.spi.Tenants;
@@ -72,14 +72,14 @@ public final class ConsumerTurn implements CallTerms {
      *
      * @param withdrawn ends a wait in memory
      */
-    public @Nullable Verdict refusal(Attempt attempt, Watch watch, BooleanSupplier withdrawn) {
+    public @Nullable CallVerdict refusal(Attempt attempt, Watch watch, BooleanSupplier withdrawn) {
         if (!isCopy()) {
             boolean diverted =
                     subject == Subject.EVENT && isolation.parksEvents(tenant()) && !isolation.isDirectProbe(tenant());
-            return diverted ? Verdict.NotCalled.DIVERTED : null;
+            return diverted ? CallVerdict.NotCalled.DIVERTED : null;
         }
         if (attempt.last() && isolation.isUndecided(tenant())) {
-            return Verdict.NotCalled.OUTAGE_SUSPECTED;
+            return CallVerdict.NotCalled.OUTAGE_SUSPECTED;
         }
         OutageBreaker.Answer answer = isolation.offerCopy(tenant(), aggregate(), isRetry());
         if (answer == null || answer == OutageBreaker.Answer.PROBE) {
@@ -89,22 +89,22 @@ public final class ConsumerTurn implements CallTerms {
         // behind it. That backlog may belong to other tenants, though.
         if (answer == OutageBreaker.Answer.NOT_DUE && !isRetry() && tenant() == null) {
             watch.defer(() -> isolation.mayProbe(null) || withdrawn.getAsBoolean());
-            return Verdict.NotCalled.DEFERRED;
+            return CallVerdict.NotCalled.DEFERRED;
         }
         return new Failure(
                 Kind.CIRCUIT_OPEN, consumer.name(), new CircuitOpenException(), isolation.postponement(tenant()));
     }
 
     /** What follows if the scheduler has no room for the call. */
-    public Verdict withoutRoom(Watch watch, BooleanSupplier withdrawn) {
+    public CallVerdict withoutRoom(Watch watch, BooleanSupplier withdrawn) {
         BooleanSupplier parks = () -> subject == Subject.EVENT && isolation.isInTrouble(tenant());
         if (parks.getAsBoolean()) {
-            return Verdict.NotCalled.DIVERTED;
+            return CallVerdict.NotCalled.DIVERTED;
         }
         String tenant = tenant();
         if (tenant == null) {
             watch.defer(() -> parks.getAsBoolean() || withdrawn.getAsBoolean());
-            return Verdict.NotCalled.DEFERRED;
+            return CallVerdict.NotCalled.DEFERRED;
         }
         // In memory it would be in the way of the other tenants' events.
         TenantException reason = TenantException.unavailable(
@@ -119,8 +119,8 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     /** What follows if the event's own earlier call was left behind, and is still running. */
-    public Verdict behindOwnCall() {
-        return subject == Subject.EVENT ? Verdict.NotCalled.DIVERTED : Verdict.NotCalled.STILL_CALLED;
+    public CallVerdict behindOwnCall() {
+        return subject == Subject.EVENT ? CallVerdict.NotCalled.DIVERTED : CallVerdict.NotCalled.STILL_CALLED;
     }
 
     /** The clock by which calls are timed. */
@@ -154,8 +154,8 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     /** Notes a failure, and returns its verdict, or one that uses no attempt. */
-    public Verdict failed(Verdict verdict, Entry entry) {
-        Failure failure = Verdict.failureOf(verdict).orElseThrow();
+    public CallVerdict failed(CallVerdict verdict, Entry entry) {
+        Failure failure = CallVerdict.failureOf(verdict).orElseThrow();
         if (failure.kind() == Kind.FAILED || failure.kind() == Kind.PERMANENT || failure.kind() == Kind.WAIT) {
             failed();
         }

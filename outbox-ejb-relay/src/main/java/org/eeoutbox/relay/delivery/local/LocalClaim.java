@@ -16,8 +16,8 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
-import org.eeoutbox.relay.delivery.route.Tables;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -92,7 +92,7 @@ final class LocalClaim implements Destination.Sends {
     /** An event that has failed before is likely to fail again, and a replayed one to be a duplicate. Neither joins a batch. */
     LocalClaim(
             List<List<Claimed>> chains,
-            Tables store,
+            StoreHandle store,
             LocalDestination.Consumers consumers,
             BiConsumer<Link, Consumer<SendResult>> sender,
             DeliveredAhead ahead) {
@@ -110,7 +110,7 @@ final class LocalClaim implements Destination.Sends {
         }
     }
 
-    private static EmptyQueues emptyQueues(List<List<Claimed>> chains, Tables store) {
+    private static EmptyQueues emptyQueues(List<List<Claimed>> chains, StoreHandle store) {
         Map<Aggregate, Claimed> heads = new HashMap<>();
         for (List<Claimed> chain : chains) {
             Claimed head = chain.get(0);
@@ -132,7 +132,7 @@ final class LocalClaim implements Destination.Sends {
         Link link = requireNonNull(links.get(id));
         List<String> done = ahead.take(id);
         if (link.row.isUntried()) {
-            done.forEach(consumer -> link.delivery().entry(consumer).after(Verdict.DONE));
+            done.forEach(consumer -> link.delivery().entry(consumer).after(CallVerdict.DONE));
         }
         if (link.delivery().isDelivered()) {
             result.accept(SendResult.ACKED);

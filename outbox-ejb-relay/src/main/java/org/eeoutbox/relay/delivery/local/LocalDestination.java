@@ -19,7 +19,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.schedule.Job;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destination;
@@ -53,7 +53,7 @@ public final class LocalDestination implements Destination {
             String channel, Scheduler scheduler, Scheduler.Source source, StoreGate gate, Consumers consumers) {}
 
     private final Shared shared;
-    private final Tables store;
+    private final StoreHandle store;
     private final Map<UUID, Job> sends = new ConcurrentHashMap<>();
     private final DeliveredAhead ahead;
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
@@ -62,7 +62,7 @@ public final class LocalDestination implements Destination {
     private final LogLimiter limiter;
 
     /** The gate is that of the scheduler. */
-    public LocalDestination(String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, Tables store) {
+    public LocalDestination(String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, StoreHandle store) {
         this(
                 new Shared(
                         channel,
@@ -73,7 +73,7 @@ public final class LocalDestination implements Destination {
                 store);
     }
 
-    private LocalDestination(Shared shared, Tables store) {
+    private LocalDestination(Shared shared, StoreHandle store) {
         this.shared = shared;
         this.store = store;
         LongSupplier clock = shared.scheduler().clock();
@@ -83,7 +83,7 @@ public final class LocalDestination implements Destination {
     }
 
     /** The same channel in another store. The two share their capacity, so a store that sends nothing costs nothing. */
-    public LocalDestination in(Tables other) {
+    public LocalDestination in(StoreHandle other) {
         return new LocalDestination(shared, other);
     }
 

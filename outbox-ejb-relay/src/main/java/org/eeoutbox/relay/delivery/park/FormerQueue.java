@@ -16,7 +16,7 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Route;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /**
  * The copies that a release up to 5 has parked for a consumer, under the name that it had then. Thread-safe.
@@ -74,7 +74,7 @@ public final class FormerQueue {
     }
 
     /** Asks the default store every few seconds whether the name is in use. May block. */
-    public void refresh(Tables store) {
+    public void refresh(StoreHandle store) {
         long now = clock.getAsLong();
         long due = refreshAt.get();
         if (now - due < 0 || !refreshAt.compareAndSet(due, now + REFRESH.toNanos())) {
@@ -95,7 +95,7 @@ public final class FormerQueue {
         }
     }
 
-    private boolean hasCopies(Tables store) {
+    private boolean hasCopies(StoreHandle store) {
         Boolean found = hasCopies.get(store.name());
         if (found == null) {
             found = store.parking().get().hasCopies(hold.channel());
@@ -104,7 +104,7 @@ public final class FormerQueue {
         return found;
     }
 
-    private boolean mayHaveCopies(Tables store) {
+    private boolean mayHaveCopies(StoreHandle store) {
         return inUse || hasCopies(store);
     }
 

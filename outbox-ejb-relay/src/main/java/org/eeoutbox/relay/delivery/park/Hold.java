@@ -19,8 +19,8 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
-import org.eeoutbox.relay.delivery.route.Tables;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,7 @@ public final class Hold {
                 && route.parksIn().parking().get().hasScheduled(key(route.home().aggregate()));
     }
 
-    Set<Aggregate> withoutQueue(Tables store, Set<Aggregate> aggregates) {
+    Set<Aggregate> withoutQueue(StoreHandle store, Set<Aggregate> aggregates) {
         return aggregates.isEmpty()
                 ? Set.of()
                 : store
@@ -116,7 +116,7 @@ public final class Hold {
      *
      * @return why the consumer is not called; empty if it is
      */
-    public Optional<Verdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
+    public Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
         Parking parking = queue.store().parking().get();
         AggregateKey key = key(queue.aggregate());
         Parking.State state = parking.state(key);
@@ -129,7 +129,7 @@ public final class Hold {
             boolean parked = Stream.concat(Stream.of(id(message)), CopyId.inEarlierRelease(message).stream())
                     .anyMatch(parking::contains);
             if (parked) {
-                return Optional.of(Verdict.DONE);
+                return Optional.of(CallVerdict.DONE);
             }
             expectFirst(route, parking.first(key, MAX_COMPARED), order);
             return Optional.empty();
@@ -141,7 +141,7 @@ public final class Hold {
             return Optional.empty();
         }
         return Optional.of(
-                state == Parking.State.DRAINING ? Verdict.NotCalled.QUEUE_DRAINS : Verdict.NotCalled.QUEUE_IS_BLOCKED);
+                state == Parking.State.DRAINING ? CallVerdict.NotCalled.QUEUE_DRAINS : CallVerdict.NotCalled.QUEUE_IS_BLOCKED);
     }
 
     private static boolean arrivedBefore(EventOrder event, List<EventOrder> copies) {
@@ -177,7 +177,7 @@ public final class Hold {
      * Whether a copy that was parked without a known tenant has to wait for the tenant's own queue. That queue is older, since
      * no event joins it while this copy is parked, unless the event may pass the copy.
      */
-    public boolean followsOwnQueue(Route route, Tables store, OutboxMessage copy) {
+    public boolean followsOwnQueue(Route route, StoreHandle store, OutboxMessage copy) {
         String tenant = route.owned().tenant();
         if (tenant == null || !route.admitted() || !copy.ordered()) {
             return false;
@@ -215,7 +215,7 @@ public final class Hold {
      * @param row from which the copy is made; null for a broker's message
      * @return the copy's id; empty if an operator has removed or changed the row
      */
-    public Optional<UUID> park(Tables store, OutboxMessage copy, @Nullable OutboxEvent row) {
+    public Optional<UUID> park(StoreHandle store, OutboxMessage copy, @Nullable OutboxEvent row) {
         UUID id = id(copy);
         boolean sorted = isOrderedByInbox(new EventOrder(copy.headers()));
         Optional<ShardId> shard = store.parking().get().park(id, copy, sorted, row);

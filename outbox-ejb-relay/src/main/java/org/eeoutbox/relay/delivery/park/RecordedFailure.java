@@ -10,8 +10,8 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.StackTrace;
 

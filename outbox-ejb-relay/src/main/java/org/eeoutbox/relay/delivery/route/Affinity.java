@@ -19,7 +19,7 @@ public interface Affinity {
     }
 
     /** The store on which its calls depend; null if there is only one, or if that is not yet known. */
-    default @Nullable Tables store() {
+    default @Nullable StoreHandle store() {
         return null;
     }
 

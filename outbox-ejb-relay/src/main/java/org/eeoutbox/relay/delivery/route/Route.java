@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param fallback where its predecessors were parked while their tenant was missing or unknown
  */
 public record Route(
-        Routes.Owned owned, TenantScope scope, TenantState state, Tables store, Tables parksIn, Tables fallback) {
+        Routes.Owned owned, TenantScope scope, TenantState state, StoreHandle store, StoreHandle parksIn, StoreHandle fallback) {
 
     /** The parked copies of one aggregate in one store. */
-    public record Queue(Tables store, Aggregate aggregate) {}
+    public record Queue(StoreHandle store, Aggregate aggregate) {}
 
     /** Whether work can run as its tenant. */
     public boolean admitted() {
@@ -37,7 +37,7 @@ public record Route(
      *
      * @param local the store of its row; null for a broker's message
      */
-    public Route with(Routes.Owned other, @Nullable Tables local) {
+    public Route with(Routes.Owned other, @Nullable StoreHandle local) {
         return local == null
                 ? new Route(other, scope, state, store, parksIn, fallback)
                 : new Route(other, scope, state, store, local, local);

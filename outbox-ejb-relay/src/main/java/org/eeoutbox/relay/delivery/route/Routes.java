@@ -47,12 +47,12 @@ public final class Routes {
 
     private final ConsumerSupport support;
     private final @Nullable Tenancy tenancy;
-    private final Tables byDefault;
+    private final StoreHandle byDefault;
     private final boolean oneStore;
     private final TenantOutages outages;
 
     /** By tenant, as of its last delivery. Empty while there is only the default store. */
-    private final Map<String, Tables> lastSeen = new ConcurrentHashMap<>();
+    private final Map<String, StoreHandle> lastSeen = new ConcurrentHashMap<>();
 
     private volatile boolean severalStores;
 
@@ -62,7 +62,7 @@ public final class Routes {
         this.tenancy = consumers.tenancy().orElse(null);
         this.oneStore = oneStore;
         this.outages = new TenantOutages(oneStore ? Duration.ZERO : PROBE_PAUSE, nanoClock);
-        this.byDefault = new Tables(
+        this.byDefault = new StoreHandle(
                 Tenants.DEFAULT_STORE,
                 parking,
                 tenancy == null
@@ -80,16 +80,16 @@ public final class Routes {
         return severalStores;
     }
 
-    public Tables defaultStore() {
+    public StoreHandle defaultStore() {
         return byDefault;
     }
 
-    public Tables tablesOf(Store store) {
+    public StoreHandle tablesOf(Store store) {
         if (oneStore || store.name().equals(Tenants.DEFAULT_STORE)) {
             return byDefault;
         }
         severalStores = true;
-        return new Tables(
+        return new StoreHandle(
                 store.name(),
                 store::parking,
                 store::isAvailable,
@@ -97,7 +97,7 @@ public final class Routes {
     }
 
     /** The store that a tenant had at its last delivery; null if that is not known, or if there is only one. Does not block. */
-    public @Nullable Tables lastStoreOf(@Nullable String tenant) {
+    public @Nullable StoreHandle lastStoreOf(@Nullable String tenant) {
         return tenant == null ? null : lastSeen.get(tenant);
     }
 
@@ -139,8 +139,8 @@ public final class Routes {
      *
      * @param local the store of an event of a local channel, or of its copy; null for a broker's message or its copy
      */
-    public Route admit(Owned owned, @Nullable Tables local) {
-        Tables fallback = local == null ? byDefault : local;
+    public Route admit(Owned owned, @Nullable StoreHandle local) {
+        StoreHandle fallback = local == null ? byDefault : local;
         if (tenancy == null) {
             return new Route(owned, TenantScope.NONE, TenantState.ACTIVE, fallback, fallback, fallback);
         }
@@ -148,7 +148,7 @@ public final class Routes {
         if (tenant == null) {
             return refused(owned, requireNonNull(owned.problem()), fallback);
         }
-        Tables store;
+        StoreHandle store;
         try {
             if (tenancy.isRetired(tenant)) {
                 forget(tenant);
@@ -167,7 +167,7 @@ public final class Routes {
         if (severalStores) {
             lastSeen.put(tenant, store);
         }
-        Tables parksIn = local == null ? store : local;
+        StoreHandle parksIn = local == null ? store : local;
         TenantScope scope = tenancy.scope(tenant);
         try {
             outages.requireOver(tenant, () -> canConnect(scope));
@@ -177,7 +177,7 @@ public final class Routes {
         }
     }
 
-    private static Route refused(Owned owned, TenantException problem, Tables store) {
+    private static Route refused(Owned owned, TenantException problem, StoreHandle store) {
         TenantState state = problem.retryAfter().isPresent() ? TenantState.UNAVAILABLE : TenantState.UNKNOWN;
         return new Route(owned, TenantScope.refusing(problem), state, store, store, store);
     }

@@ -69,7 +69,7 @@ public final class StoreGate implements Gate {
 
     @Override
     public synchronized boolean mayStart(Job.Task task, Scheduler.Source source) {
-        Tables store = doubted.isEmpty() ? null : storeOf(task);
+        StoreHandle store = doubted.isEmpty() ? null : storeOf(task);
         if (store == null || !doubted.contains(store.name())) {
             return true;
         }
@@ -101,30 +101,30 @@ public final class StoreGate implements Gate {
     }
 
     private void doubt(Job.Task task) {
-        Tables store = storeOf(task);
+        StoreHandle store = storeOf(task);
         if (store != null) {
             doubted.add(store.name());
         }
     }
 
-    private synchronized void trust(Tables store) {
+    private synchronized void trust(StoreHandle store) {
         doubted.remove(store.name());
         probed.remove(store.name());
     }
 
-    private static @Nullable Tables storeOf(Job.Task task) {
+    private static @Nullable StoreHandle storeOf(Job.Task task) {
         return task instanceof Task ofStore ? ofStore.affinity().store() : null;
     }
 
     /** Runs until the jobs of one store can go on. */
     private final class Probe implements Job.Task {
-        private final Tables store;
+        private final StoreHandle store;
         private final Set<String> tenants;
         private final Scheduler.Source source;
         private long pause = MIN_PAUSE_NANOS;
         private boolean logged;
 
-        Probe(Tables store, Set<String> tenants, Scheduler.Source source) {
+        Probe(StoreHandle store, Set<String> tenants, Scheduler.Source source) {
             this.store = store;
             this.tenants = tenants;
             this.source = source;

@@ -2,7 +2,7 @@ package org.eeoutbox.relay.delivery.rules;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 
@@ -70,7 +70,7 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
                 switch (type) {
                     case SUSPEND -> Decided.Kind.OUTAGE;
                     case WAIT ->
-                        reason.kind() == Verdict.Kind.CIRCUIT_OPEN ? Decided.Kind.CIRCUIT_OPEN : Decided.Kind.WAIT;
+                        reason.kind() == CallVerdict.Kind.CIRCUIT_OPEN ? Decided.Kind.CIRCUIT_OPEN : Decided.Kind.WAIT;
                     default -> Decided.Kind.ATTEMPT;
                 };
         return new Decided(

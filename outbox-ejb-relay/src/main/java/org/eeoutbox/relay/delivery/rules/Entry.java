@@ -61,16 +61,16 @@ public final class Entry {
     }
 
     /** Counts a verdict, and returns what follows from it. */
-    public Action after(Verdict verdict) {
+    public Action after(CallVerdict verdict) {
         return note(verdict, rules.decide(verdict, tally));
     }
 
     /** The same for a failure after which the event cannot be parked, such as a failure to park it. */
-    public Action withoutParking(Verdict verdict) {
+    public Action withoutParking(CallVerdict verdict) {
         return note(verdict, rules.withoutParking().decide(verdict, tally));
     }
 
-    private Action note(Verdict verdict, Action decided) {
+    private Action note(CallVerdict verdict, Action decided) {
         if (decided.is(Action.Type.RELEASE)) {
             return decided;
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.engine.Backoff;
 
 /**
@@ -89,7 +89,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                 WAIT,
                 OTHER_STORE,
                 outage.attempts(),
-                Optional.of(new Failure(Verdict.Kind.WAIT, failure.where(), failure.cause(), OTHER_STORE)),
+                Optional.of(new Failure(CallVerdict.Kind.WAIT, failure.where(), failure.cause(), OTHER_STORE)),
                 outage.consumer());
     }
 
@@ -98,19 +98,19 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     }
 
     /** What follows from a verdict for this consumer. */
-    Action decide(Verdict verdict, Tally tally) {
+    Action decide(CallVerdict verdict, Tally tally) {
         if (verdict instanceof Failure failure) {
             return afterFailure(failure, tally);
         }
-        if (verdict instanceof Verdict.Conflict conflict) {
+        if (verdict instanceof CallVerdict.Conflict conflict) {
             return tally.repeats() < CONFLICT_REPEATS
                     ? plain(REPEAT, tally)
                     : afterFailure(conflict.otherwise(), tally);
         }
-        if (verdict instanceof Verdict.LostConnection lost) {
+        if (verdict instanceof CallVerdict.LostConnection lost) {
             return tally.repeats() == 0 ? plain(REPEAT, tally) : afterFailure(lost.otherwise(), tally);
         }
-        if (verdict instanceof Verdict.NotCalled reason) {
+        if (verdict instanceof CallVerdict.NotCalled reason) {
             return switch (reason) {
                 case QUEUE_DRAINS ->
                     tally.holds() < MAX_HOLDS
@@ -122,11 +122,11 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                 case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, tally);
             };
         }
-        return plain(verdict instanceof Verdict.Done ? ACK : RELEASE, tally);
+        return plain(verdict instanceof CallVerdict.Done ? ACK : RELEASE, tally);
     }
 
     private Action afterFailure(Failure failure, Tally tally) {
-        if (parks() && failure.kind() != Verdict.Kind.OUTAGE) {
+        if (parks() && failure.kind() != CallVerdict.Kind.OUTAGE) {
             return free(PARK, Duration.ZERO, failure, tally);
         }
         return switch (failure.kind()) {
@@ -142,7 +142,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     }
 
     private Action useAttempt(Failure failure, Tally tally) {
-        boolean permanent = failure.kind() == Verdict.Kind.PERMANENT;
+        boolean permanent = failure.kind() == CallVerdict.Kind.PERMANENT;
         int attempts = tally.attempts() + 1;
         Action.Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
         boolean capped = afterLastAttempt() == RETRY_FOR_EVER && !policy.ownDelays();

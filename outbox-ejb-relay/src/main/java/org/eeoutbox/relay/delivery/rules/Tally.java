@@ -10,11 +10,11 @@ package org.eeoutbox.relay.delivery.rules;
  */
 record Tally(int attempts, int failures, int repeats, int holds) {
 
-    Tally after(Verdict verdict, Action action) {
+    Tally after(CallVerdict verdict, Action action) {
         return new Tally(
                 action.attempts(),
                 failures + (action.failure().isPresent() ? 1 : 0),
                 action.is(Action.Type.REPEAT) ? repeats + 1 : 0,
-                holds + (verdict == Verdict.NotCalled.QUEUE_DRAINS ? 1 : 0));
+                holds + (verdict == CallVerdict.NotCalled.QUEUE_DRAINS ? 1 : 0));
     }
 }

@@ -29,7 +29,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class ChannelSubscriberTest {
                         TestDeliveries.twoAttempts(Source.BROKER, action, retryDelay),
                         watch -> consumer.apply(event.get())
                                 .map(TestDeliveries::failure)
-                                .orElse(Verdict.DONE)),
+                                .orElse(CallVerdict.DONE)),
                 () -> steps.add("failing"));
         ChannelSubscriber subscriber = new ChannelSubscriber(settings, scheduler, consumers, assignments::get);
         scheduler.start();

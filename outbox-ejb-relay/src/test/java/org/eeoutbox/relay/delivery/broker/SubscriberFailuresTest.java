@@ -29,7 +29,7 @@ import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
@@ -58,7 +58,7 @@ class SubscriberFailuresTest {
     }
 
     /** Allows two attempts, and counts each retry as a stall. */
-    private ChannelSubscriber subscriber(OnFailure action, Function<Watch, Verdict> consumer) {
+    private ChannelSubscriber subscriber(OnFailure action, Function<Watch, CallVerdict> consumer) {
         scheduler.start();
         Delivery delivery = TestDeliveries.of(
                 TestDeliveries.twoAttempts(Source.BROKER, action, Duration.ofMillis(1)),
@@ -71,7 +71,7 @@ class SubscriberFailuresTest {
                 message -> partition);
     }
 
-    private ChannelSubscriber deliver(OnFailure action, Function<Watch, Verdict> consumer) {
+    private ChannelSubscriber deliver(OnFailure action, Function<Watch, CallVerdict> consumer) {
         ChannelSubscriber subscriber = subscriber(action, consumer);
         subscriber.onNext(Message.of("payload", () -> respond("ack"), cause -> respond("nack")));
         return subscriber;
@@ -83,8 +83,8 @@ class SubscriberFailuresTest {
     }
 
     /** Fails so many times, and then succeeds. */
-    private Function<Watch, Verdict> failing(int times, Throwable cause) {
-        return watch -> calls.incrementAndGet() > times ? Verdict.DONE : TestDeliveries.failure(cause);
+    private Function<Watch, CallVerdict> failing(int times, Throwable cause) {
+        return watch -> calls.incrementAndGet() > times ? CallVerdict.DONE : TestDeliveries.failure(cause);
     }
 
     private static void until(Callable<Boolean> condition) {
@@ -171,7 +171,7 @@ class SubscriberFailuresTest {
     void waitingCostsNoAttempt() {
         AtomicInteger runs = new AtomicInteger();
 
-        deliver(OnFailure.NACK, watch -> runs.incrementAndGet() < 4 ? Verdict.NotCalled.STORE_FOUND : Verdict.DONE);
+        deliver(OnFailure.NACK, watch -> runs.incrementAndGet() < 4 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE);
 
         until(() -> !steps.isEmpty());
         assertThat(steps).containsExactly("ack");
@@ -231,10 +231,10 @@ class SubscriberFailuresTest {
             partition.revoke();
             steps.add("revoked");
             if (watch.begin(TestCalls.of("7"), CallTerms.ORDINARY) == Watch.Admission.WITHDRAWN) {
-                return Verdict.ABANDONED;
+                return CallVerdict.ABANDONED;
             }
             steps.add("second call");
-            return Verdict.DONE;
+            return CallVerdict.DONE;
         });
 
         until(() ->

@@ -29,13 +29,13 @@ import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.rules.Verdict;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
@@ -67,7 +67,7 @@ class LocalDestinationTest {
         return new OutboxEvent(UUID.randomUUID(), message, OptionalLong.of(1), OptionalLong.of(0), Instant.EPOCH, 0, 1);
     }
 
-    private LocalDestination destination(Function<Watch, Verdict> consumer) {
+    private LocalDestination destination(Function<Watch, CallVerdict> consumer) {
         Parking parking = (Parking) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Parking.class}, (proxy, method, all) -> unchanged.get());
         Function<LocalRow, Delivery> delivery = row -> {
@@ -80,7 +80,7 @@ class LocalDestinationTest {
                 scheduler,
                 new StoreGate(settings, System::nanoTime, tenant -> false),
                 new LocalDestination.Consumers(delivery, each -> Optional.of("unknown"), () -> false, false),
-                new Tables("default", () -> parking, () -> true, () -> true));
+                new StoreHandle("default", () -> parking, () -> true, () -> true));
     }
 
     /** Claims and sends the event. */
@@ -91,7 +91,7 @@ class LocalDestinationTest {
         return claim;
     }
 
-    private SendResult outcome(Function<Watch, Verdict> consumer) {
+    private SendResult outcome(Function<Watch, CallVerdict> consumer) {
         send(destination(consumer), 0);
         await().pollInterval(Duration.ofMillis(1)).until(result::isDone);
         return result.join();
@@ -107,7 +107,7 @@ class LocalDestinationTest {
         scheduler.start();
         AtomicInteger runs = new AtomicInteger();
 
-        assertThat(outcome(watch -> runs.incrementAndGet() == 1 ? Verdict.NotCalled.STORE_FOUND : Verdict.DONE))
+        assertThat(outcome(watch -> runs.incrementAndGet() == 1 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE))
                 .isEqualTo(SendResult.ACKED);
         assertThat(runs).hasValue(2);
     }
@@ -156,7 +156,7 @@ class LocalDestinationTest {
     void anAbandonedDeliveryCostsNoAttempt() {
         scheduler.start();
 
-        assertThat(outcome(watch -> Verdict.ABANDONED)).isEqualTo(SendResult.ABORTED);
+        assertThat(outcome(watch -> CallVerdict.ABANDONED)).isEqualTo(SendResult.ABORTED);
     }
 
     @Test
@@ -168,7 +168,7 @@ class LocalDestinationTest {
             watch.begin(call, CallTerms.ORDINARY);
             begun.set(true);
             release.join();
-            return Verdict.DONE;
+            return CallVerdict.DONE;
         });
         try {
             send(destination, 0);
@@ -188,7 +188,7 @@ class LocalDestinationTest {
 
     @Test
     void theEngineIsWokenWhenThereIsCapacity() {
-        LocalDestination destination = destination(watch -> Verdict.DONE);
+        LocalDestination destination = destination(watch -> CallVerdict.DONE);
         AtomicInteger capacity = new AtomicInteger();
         destination.onCapacity(() -> capacity.set(destination.capacity()));
 
@@ -200,7 +200,7 @@ class LocalDestinationTest {
     @Test
     void anEventThatNoConsumerKnowsIsKept() {
         Destinations.Kept kept =
-                destination(watch -> Verdict.DONE).whyKept(event).orElseThrow();
+                destination(watch -> CallVerdict.DONE).whyKept(event).orElseThrow();
 
         assertThat(kept.kind()).isEqualTo(Failed.UNKNOWN_TYPE);
         assertThat(kept.reason()).isEqualTo("unknown");
@@ -208,7 +208,7 @@ class LocalDestinationTest {
 
     @Test
     void onceTheClaimHasEndedTheStoreIsAskedWhetherTheRowIsUnchanged() {
-        Destination.Sends claim = send(destination(watch -> Verdict.DONE), 0);
+        Destination.Sends claim = send(destination(watch -> CallVerdict.DONE), 0);
         LocalRow row = rows.get(0);
         assertThat(row.isUnchanged()).isTrue();
 
@@ -221,7 +221,7 @@ class LocalDestinationTest {
 
     @Test
     void theClaimTellsWhetherARowIsUntried() {
-        LocalDestination destination = destination(watch -> Verdict.DONE);
+        LocalDestination destination = destination(watch -> CallVerdict.DONE);
 
         send(destination, 0);
         send(destination, 1);
@@ -238,7 +238,7 @@ class LocalDestinationTest {
 
     @Test
     void aParkedEventWakesTheRelay() {
-        LocalDestination destination = destination(watch -> Verdict.DONE);
+        LocalDestination destination = destination(watch -> CallVerdict.DONE);
         List<ShardId> woken = new ArrayList<>();
         destination.onStored(woken::add);
 

@@ -40,8 +40,8 @@ class StoreGateTest {
     private volatile boolean listed = true;
     private volatile Runnable probing = () -> {};
 
-    private final Tables acme = new Tables("acme", () -> null, this::probe, () -> listed);
-    private final Tables globex = new Tables("globex", () -> null, () -> true, () -> true);
+    private final StoreHandle acme = new StoreHandle("acme", () -> null, this::probe, () -> listed);
+    private final StoreHandle globex = new StoreHandle("globex", () -> null, () -> true, () -> true);
     private final ConsumerSettings settings =
             TestSettings.of(OnFailure.RETRY, OptionalInt.of(1), SLOW, 2, Optional.empty());
     private final StoreGate gate = new StoreGate(settings, clock::get, tenant -> false);
@@ -58,9 +58,9 @@ class StoreGateTest {
         private final String name;
         private final Runnable body;
         private final boolean outage;
-        volatile Tables store;
+        volatile StoreHandle store;
 
-        Work(String name, Tables store, Runnable body, boolean outage) {
+        Work(String name, StoreHandle store, Runnable body, boolean outage) {
             this.name = name;
             this.store = store;
             this.body = body;
@@ -85,7 +85,7 @@ class StoreGateTest {
         }
 
         @Override
-        public Tables store() {
+        public StoreHandle store() {
             return store;
         }
 
@@ -112,7 +112,7 @@ class StoreGateTest {
         scheduler.stop();
     }
 
-    private Work submit(String name, Tables store, Runnable body, boolean outage) {
+    private Work submit(String name, StoreHandle store, Runnable body, boolean outage) {
         Work work = new Work(name, store, body, outage);
         source.submit(name, work);
         return work;

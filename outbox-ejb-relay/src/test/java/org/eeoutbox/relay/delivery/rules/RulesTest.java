@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
-import org.eeoutbox.relay.delivery.rules.Verdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Verdict.Kind;
-import org.eeoutbox.relay.delivery.rules.Verdict.NotCalled;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.NotCalled;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,13 +24,13 @@ class RulesTest {
     private static final RelayConfig.Retry DEFAULTS =
             new RelayConfig.Retry(10, Duration.ofSeconds(1), Duration.ofMinutes(5));
 
-    private static Verdict verdict(String name) {
+    private static CallVerdict verdict(String name) {
         return switch (name) {
-            case "DONE" -> Verdict.DONE;
-            case "ABANDONED" -> Verdict.ABANDONED;
-            case "CONFLICT" -> new Verdict.Conflict(failure(Kind.FAILED));
-            case "LOST_CONNECTION" -> new Verdict.LostConnection(failure(Kind.FAILED));
-            case "LOST_AND_WAIT" -> new Verdict.LostConnection(failure(Kind.WAIT));
+            case "DONE" -> CallVerdict.DONE;
+            case "ABANDONED" -> CallVerdict.ABANDONED;
+            case "CONFLICT" -> new CallVerdict.Conflict(failure(Kind.FAILED));
+            case "LOST_CONNECTION" -> new CallVerdict.LostConnection(failure(Kind.FAILED));
+            case "LOST_AND_WAIT" -> new CallVerdict.LostConnection(failure(Kind.WAIT));
             case "OUTAGE", "PERMANENT", "FAILED", "NO_TENANT", "WAIT" -> failure(Kind.valueOf(name));
             case "UNAVAILABLE" ->
                 new Failure(Kind.TENANT_UNAVAILABLE, "billing", new IOException(), Duration.ofSeconds(7));
@@ -114,7 +114,7 @@ class RulesTest {
             String name, String sources, String settings, int before, Action.Type type, Duration delay, int used) {
         assertThat(each(Source.class, sources)).isNotEmpty();
         assertThat(each(OnFailure.class, settings)).isNotEmpty();
-        Verdict verdict = verdict(name);
+        CallVerdict verdict = verdict(name);
         for (Source source : each(Source.class, sources)) {
             for (OnFailure onFailure : each(OnFailure.class, settings)) {
                 Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> 1);
@@ -128,7 +128,7 @@ class RulesTest {
         }
     }
 
-    private static Tally after(Rules rules, Verdict verdict, int times) {
+    private static Tally after(Rules rules, CallVerdict verdict, int times) {
         Tally tally = new Tally(0, 0, 0, 0);
         for (int i = 0; i < times; i++) {
             tally = tally.after(verdict, rules.decide(verdict, tally));
@@ -138,7 +138,7 @@ class RulesTest {
 
     @Test
     void anAttemptIsTheLastExactlyIfItsFailureGivesTheEventUp() {
-        Verdict failed = failure(Kind.FAILED);
+        CallVerdict failed = failure(Kind.FAILED);
         for (Source source : Source.values()) {
             for (OnFailure onFailure : OnFailure.values()) {
                 Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> 1);
@@ -164,7 +164,7 @@ class RulesTest {
     })
     void attemptsThatEndTakeFourToNineMinutes(Source source, OnFailure onFailure, double jitter, long seconds) {
         Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> jitter);
-        Verdict failed = failure(Kind.FAILED);
+        CallVerdict failed = failure(Kind.FAILED);
 
         Duration total = IntStream.range(0, DEFAULTS.maxAttempts() - 1)
                 .mapToObj(before ->
@@ -183,16 +183,16 @@ class RulesTest {
         assertThat(rules.decide(failure(Kind.OUTAGE), late).delay()).isEqualTo(Duration.ofSeconds(30));
     }
 
-    private static Action action(Action.Type type, Verdict.Kind kind, int seconds) {
-        Verdict.Failure failure = new Verdict.Failure(kind, kind.name(), new IllegalStateException());
+    private static Action action(Action.Type type, CallVerdict.Kind kind, int seconds) {
+        CallVerdict.Failure failure = new CallVerdict.Failure(kind, kind.name(), new IllegalStateException());
         return new Action(type, Duration.ofSeconds(seconds), 0, Optional.of(failure));
     }
 
     @Test
     void aMessageIsSkippedOnlyWhenAllItsConsumersHaveRunOutOfAttempts() {
-        Action skip = action(Action.Type.SKIP, Verdict.Kind.PERMANENT, 0);
-        Action retry = action(Action.Type.RETRY, Verdict.Kind.FAILED, 4);
-        Action wait = action(Action.Type.WAIT, Verdict.Kind.WAIT, 9);
+        Action skip = action(Action.Type.SKIP, CallVerdict.Kind.PERMANENT, 0);
+        Action retry = action(Action.Type.RETRY, CallVerdict.Kind.FAILED, 4);
+        Action wait = action(Action.Type.WAIT, CallVerdict.Kind.WAIT, 9);
 
         Action next = Rules.combine(Source.BROKER, List.of(wait, skip, retry), true);
 

@@ -281,7 +281,7 @@ public final class PostgreSqlDialect implements Dialect {
 
     @Override
     public HistoryTables history(Runner runner, Names names) {
-        return new Partitions(runner, names);
+        return new HistoryPartitions(runner, names);
     }
 
     @Override

@@ -67,7 +67,7 @@ public class BatchExtension implements Extension {
                     .beanClass(observer.getBeanClass())
                     .observedType(observer.getObservedType())
                     .qualifiers(observer.getObservedQualifiers())
-                    .notifyWith(event -> Batch.current().ifPresent(batch -> {
+                    .notifyWith(event -> InboxBatch.current().ifPresent(batch -> {
                         batch.noteDifference(reason);
                         if (seesRollback && batch.canRollBack()) {
                             // Only this keeps the observer from being told of a failure that single delivery would not

@@ -12,7 +12,7 @@ import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 
-/** Runs the JTA transactions of {@linkplain Batch batches}. */
+/** Runs the JTA transactions of {@linkplain InboxBatch batches}. */
 @ApplicationScoped
 @SuppressWarnings("NullAway.Init")
 public class BatchTransactions {
@@ -43,7 +43,7 @@ public class BatchTransactions {
 
     /** See {@link org.eeoutbox.internal.consumer.ConsumerSupport#share}. */
     public boolean run(Predicate<SharedTransaction> calls) {
-        Batch batch = new Batch(host, ownTransaction, hook, stores, () -> extension.usedBean(beans));
+        InboxBatch batch = new InboxBatch(host, ownTransaction, hook, stores, () -> extension.usedBean(beans));
         outbox.otherUnit()
                 .ifPresent(unit -> batch.noteDifference(
                         "its calls would share the persistence context of the unit '" + unit + "'"));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // CDI sets the fields.
 public class TenantHook {
 
-    /** Set within a consumer that the dispatcher has not called. */
+    /** Set within a consumer that the delivery engine has not called. */
     private static final ThreadLocal<Boolean> CONSUMING = new ThreadLocal<>();
 
     /** Set within the application's bean, which may itself be an EJB or call one. */

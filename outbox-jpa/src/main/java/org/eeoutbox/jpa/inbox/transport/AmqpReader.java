@@ -48,10 +48,10 @@ final class AmqpReader implements HeaderReader {
     @Override
     public Optional<StructuredEvent> structured(Object carrier) {
         return StructuredEvent.in(
-                Attributes.text(contentType(carrier)),
+                EventAttributes.text(contentType(carrier)),
                 () -> Optional.ofNullable(body(carrier))
                         .orElseGet(() -> tryCall(tryCall(carrier, "getMessage"), "bodyAsString")),
-                name -> Attributes.prefix(carrier)
+                name -> EventAttributes.prefix(carrier)
                         .map(prefix -> header(carrier, prefix + name))
                         .orElse(null));
     }

@@ -45,25 +45,25 @@ public final class Carriers {
                     () -> body,
                     name -> event.attribute(name).orElse(null));
         }
-        return Attributes.transport(carrier.getClass()).flatMap(reader -> reader.structured(carrier));
+        return EventAttributes.transport(carrier.getClass()).flatMap(reader -> reader.structured(carrier));
     }
 
     /** Identifies the event. The transport's attributes come first, so that neither a body nor another header can override them. */
     public Optional<ReceivedEvent> event() {
         return structured()
                 .flatMap(event -> ReceivedEvent.ofCloudEvent(event.attributes()::get))
-                .or(() -> first(values.stream().filter(value -> Attributes.isAuthoritative(value.getClass()))))
+                .or(() -> first(values.stream().filter(value -> EventAttributes.isAuthoritative(value.getClass()))))
                 .or(() -> first(values.stream()));
     }
 
     /** The attributes and headers, from the carriers that {@link #event} reads. A {@link ReceivedEvent} has none. */
     public Optional<EventMetadata> metadata() {
         List<?> all = values.stream()
-                .filter(value -> !(value instanceof ReceivedEvent) && Attributes.areIn(value.getClass()))
+                .filter(value -> !(value instanceof ReceivedEvent) && EventAttributes.areIn(value.getClass()))
                 .sorted(Comparator.comparingInt(Carriers::rank))
                 .toList();
         List<?> authoritative = all.stream()
-                .filter(value -> Attributes.isAuthoritative(value.getClass()))
+                .filter(value -> EventAttributes.isAuthoritative(value.getClass()))
                 .toList();
         List<Envelope> candidates = Stream.of(authoritative, all)
                 .filter(carriers -> !carriers.isEmpty())
@@ -79,7 +79,7 @@ public final class Carriers {
     /** The event for a typed consumer, whose payload never counts as headers. */
     public Envelope envelope(@Nullable Object payload) {
         List<?> carriers = values.stream()
-                .filter(value -> !value.equals(payload) && Attributes.areIn(value.getClass()))
+                .filter(value -> !value.equals(payload) && EventAttributes.areIn(value.getClass()))
                 .sorted(Comparator.comparingInt(Carriers::rank))
                 .toList();
         try {
@@ -91,13 +91,13 @@ public final class Carriers {
 
     /** SmallRye's metadata has no defined order. */
     private static int rank(Object carrier) {
-        return Attributes.transport(carrier.getClass())
-                .map(Attributes.TRANSPORTS::indexOf)
+        return EventAttributes.transport(carrier.getClass())
+                .map(EventAttributes.TRANSPORTS::indexOf)
                 .orElse(Integer.MAX_VALUE);
     }
 
     private static Optional<ReceivedEvent> first(Stream<?> carriers) {
-        return carriers.flatMap(carrier -> Attributes.read(carrier).stream()).findFirst();
+        return carriers.flatMap(carrier -> EventAttributes.read(carrier).stream()).findFirst();
     }
 
     /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */
@@ -114,7 +114,7 @@ public final class Carriers {
             Class<?> valueType = raw(payloadType(declared));
             return hasParsedMetadata() && valueType.isInstance(tryCall(payload, "value"))
                     ? payload
-                    : Attributes.KAFKA.toBinary(payload, structured.get(), valueType);
+                    : EventAttributes.KAFKA.toBinary(payload, structured.get(), valueType);
         }
         return structured.get().isEnvelope(payload) || !fits ? structured.get().data(type) : payload;
     }

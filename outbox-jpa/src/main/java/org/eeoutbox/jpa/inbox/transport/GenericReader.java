@@ -31,14 +31,14 @@ public final class GenericReader implements HeaderReader {
                 tryCall(carrier, accessor(carrier.getClass()).orElseThrow().getName());
         return headers == null
                 ? null
-                : Attributes.transport(headers.getClass()).orElse(this).header(headers, name);
+                : EventAttributes.transport(headers.getClass()).orElse(this).header(headers, name);
     }
 
     private static Optional<Method> accessor(Class<?> type) {
         return Stream.of("headers", "getHeaders", "getProperties")
                 .flatMap(name -> Reflection.publicMethod(type, name).stream())
                 .filter(method -> isMapLike(method.getReturnType())
-                        || Attributes.transport(method.getReturnType()).isPresent())
+                        || EventAttributes.transport(method.getReturnType()).isPresent())
                 .findFirst();
     }
 }

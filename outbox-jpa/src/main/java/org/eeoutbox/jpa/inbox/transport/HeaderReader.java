@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the headers of one transport. Implementations are stateless and registered in {@link Attributes}. */
+/** Reads the headers of one transport. Implementations are stateless and registered in {@link EventAttributes}. */
 public interface HeaderReader {
 
     /** Whether objects of this type carry the transport's headers. */
@@ -20,7 +20,7 @@ public interface HeaderReader {
         Map<String, String> headers = new TreeMap<>();
         names(carrier)
                 .forEach(name ->
-                        headers.compute(String.valueOf(name), (key, none) -> Attributes.text(header(carrier, key))));
+                        headers.compute(String.valueOf(name), (key, none) -> EventAttributes.text(header(carrier, key))));
         return headers;
     }
 

@@ -61,7 +61,7 @@ public final class KafkaReader implements HeaderReader {
         return record(carrier)
                 .map(KafkaRecord::record)
                 .flatMap(record -> StructuredEvent.in(
-                        Attributes.text(contentType(record)),
+                        EventAttributes.text(contentType(record)),
                         () -> tryCall(record, "value"),
                         name -> header(record, "ce_" + name)));
     }

@@ -63,7 +63,7 @@ public final class StructuredEvent {
         }
         return headers.apply("aggregatetype") == null
                 ? Optional.of(new StructuredEvent(value))
-                : withId(value, Attributes.text(headers.apply("id")));
+                : withId(value, EventAttributes.text(headers.apply("id")));
     }
 
     /** Empty unless the body is the envelope of exactly that event. */

@@ -47,8 +47,8 @@ public final class TransportMetadata implements BrokerRecord {
             if (carrier instanceof EventMetadata metadata) {
                 return new Envelope(metadata, bytes(payload));
             }
-            HeaderReader reader = Attributes.reader(carrier.getClass());
-            Optional<String> prefix = Attributes.prefix(carrier);
+            HeaderReader reader = EventAttributes.reader(carrier.getClass());
+            Optional<String> prefix = EventAttributes.prefix(carrier);
             if (prefix.isPresent()) {
                 TransportMetadata metadata = new TransportMetadata(
                         carriers,
@@ -78,8 +78,8 @@ public final class TransportMetadata implements BrokerRecord {
         attributes.remove("id");
         carriers.stream()
                 .flatMap(
-                        carrier -> Attributes.transport(carrier.getClass())
-                                .map(reader -> Attributes.text(reader.contentType(carrier)))
+                        carrier -> EventAttributes.transport(carrier.getClass())
+                                .map(reader -> EventAttributes.text(reader.contentType(carrier)))
                                 .stream())
                 .findFirst()
                 .ifPresent(type -> attributes.put("datacontenttype", type));
@@ -135,14 +135,14 @@ public final class TransportMetadata implements BrokerRecord {
 
     @Override
     public Optional<String> attribute(String name) {
-        return Optional.ofNullable(Attributes.text(attributes.apply(name)));
+        return Optional.ofNullable(EventAttributes.text(attributes.apply(name)));
     }
 
     @Override
     public Optional<String> header(String name) {
         return carriers.stream()
                 .flatMap(carrier -> Stream.ofNullable(
-                        Attributes.text(Attributes.reader(carrier.getClass()).header(carrier, name))))
+                        EventAttributes.text(EventAttributes.reader(carrier.getClass()).header(carrier, name))))
                 .findFirst();
     }
 
@@ -157,7 +157,7 @@ public final class TransportMetadata implements BrokerRecord {
     public Map<String, String> headers() {
         Map<String, String> all = new TreeMap<>();
         carriers.forEach(carrier ->
-                Attributes.reader(carrier.getClass()).headers(carrier).forEach(all::putIfAbsent));
+                EventAttributes.reader(carrier.getClass()).headers(carrier).forEach(all::putIfAbsent));
         return all;
     }
 
@@ -166,7 +166,7 @@ public final class TransportMetadata implements BrokerRecord {
         Map<String, String> known = details;
         if (known == null) {
             known = carriers.stream()
-                    .flatMap(carrier -> Attributes.KAFKA.record(carrier).stream())
+                    .flatMap(carrier -> EventAttributes.KAFKA.record(carrier).stream())
                     .findFirst()
                     .map(record -> record.metadata().details())
                     .orElse(Map.of());

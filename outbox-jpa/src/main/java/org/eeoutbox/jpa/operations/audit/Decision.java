@@ -2,7 +2,7 @@ package org.eeoutbox.jpa.operations.audit;
 
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public record Decision(
                 Optional.empty());
     }
 
-    public static Decision done(EventRow row, String explanation) {
+    public static Decision done(LocatedEvent row, String explanation) {
         return new Decision(/* done= */ true, explanation, row.aggregate(), row.id());
     }
 

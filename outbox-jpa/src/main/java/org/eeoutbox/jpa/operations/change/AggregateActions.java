@@ -8,7 +8,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.audit.SkippedCopy;
 import org.eeoutbox.jpa.operations.tables.Blocks;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.TenantRows;
 import org.eeoutbox.jpa.store.Waiting;
@@ -28,7 +28,7 @@ public final class AggregateActions {
         if (id == null) {
             return notBlocked(session, aggregate);
         }
-        EventRow row = session.events().live(id).orElse(null);
+        LocatedEvent row = session.events().live(id).orElse(null);
         if (row == null || row.info().state() == EventState.PENDING) {
             return Decision.rejected(
                     "The aggregate " + aggregate + " is blocked by event " + id
@@ -68,7 +68,7 @@ public final class AggregateActions {
                     aggregate,
                     event);
         }
-        EventRow row = session.events().live(id).orElse(null);
+        LocatedEvent row = session.events().live(id).orElse(null);
         Optional<SkippedCopy> copy = row == null ? Optional.empty() : SkippedCopy.of(session, row.info());
         int pending = Blocks.pendingBehind(session.sql(), aggregate);
         String freed = EventActions.withPending(

@@ -13,7 +13,7 @@ import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.operations.BulkOutcome;
@@ -34,7 +34,7 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
 
     /** What is done with each event, under its shard's lock. */
     public interface Action {
-        Decision decide(Session session, EventRow row, ChannelConsumers consumers) throws SQLException;
+        Decision decide(Session session, LocatedEvent row, ChannelConsumers consumers) throws SQLException;
     }
 
     public BulkOutcome run(EventCriteria criteria, Consumer<BulkOutcome> progress) {
@@ -45,7 +45,7 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
         BulkCounts counts = new BulkCounts("changed by someone else meanwhile");
         // The operator cannot have seen an event that is quarantined while this runs.
         EventQuery.of(criteria).and("e.quarantined_at <= ?", operator.now()).forEachPage(operator, PAGE, page -> {
-            for (List<EventRow> rows : batches(page)) {
+            for (List<LocatedEvent> rows : batches(page)) {
                 int done = operator.run(name + " events", intent.dryRun(), session -> apply(session, rows));
                 progress.accept(counts.add(rows.size(), done));
             }
@@ -54,11 +54,11 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
     }
 
     /** Sorts each shard's rows by position, so that an aggregate's events keep their order. */
-    private static List<List<EventRow>> batches(List<EventRow> page) {
-        Map<ShardId, List<EventRow>> shards =
+    private static List<List<LocatedEvent>> batches(List<LocatedEvent> page) {
+        Map<ShardId, List<LocatedEvent>> shards =
                 new TreeMap<>(comparing(ShardId::channel).thenComparing(ShardId::shard));
         page.stream()
-                .sorted(comparing(EventRow::position))
+                .sorted(comparing(LocatedEvent::position))
                 .forEach(row -> shards.computeIfAbsent(row.shardId(), shard -> new ArrayList<>())
                         .add(row));
         return shards.values().stream()
@@ -67,11 +67,11 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
     }
 
     /** Leaves out an event that was repaired or quarantined again since it was listed, because its cause may be another one now. */
-    private int apply(Session session, List<EventRow> rows) throws SQLException {
+    private int apply(Session session, List<LocatedEvent> rows) throws SQLException {
         ChannelConsumers consumers = ChannelConsumers.read(session);
         int done = 0;
-        for (EventRow listed : rows) {
-            EventRow row = EventActions.locked(session, listed.id());
+        for (LocatedEvent listed : rows) {
+            LocatedEvent row = EventActions.locked(session, listed.id());
             if (row != null
                     && EventActions.isQuarantined(row.info())
                     && row.info().since().equals(listed.info().since())) {

@@ -16,7 +16,7 @@ import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.audit.SkippedCopy;
 import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.Copies;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.Waiting;
@@ -39,12 +39,12 @@ public final class EventActions {
 
     /** Retries a quarantined event. */
     public static Decision republish(Session session, UUID id) throws SQLException {
-        EventRow row = locked(session, id);
+        LocatedEvent row = locked(session, id);
         return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
     }
 
     /** The caller holds the lock. A skipped event is sent like a replay, so that it cannot block its aggregate again. */
-    public static Decision republish(Session session, EventRow row) throws SQLException {
+    public static Decision republish(Session session, LocatedEvent row) throws SQLException {
         boolean blocks = isBlocker(session, row);
         boolean skipped = !blocks && row.info().sequence().isPresent();
         String subject = Audit.subject(session, row.aggregate(), row.id());
@@ -63,7 +63,7 @@ public final class EventActions {
         boolean wasPending = session.events()
                 .first(StateTable.PENDING, Fragment.of("e.id = ?", id), "")
                 .isPresent();
-        EventRow row = withdrawn(session, id, Optional.empty());
+        LocatedEvent row = withdrawn(session, id, Optional.empty());
         if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
             return discard(session, row, wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate()));
         }
@@ -71,11 +71,11 @@ public final class EventActions {
     }
 
     /** For one of many, whose pending successors would be too costly to count. The caller holds the lock. */
-    public static Decision discard(Session session, EventRow row) throws SQLException {
+    public static Decision discard(Session session, LocatedEvent row) throws SQLException {
         return discard(session, row, 0);
     }
 
-    private static Decision discard(Session session, EventRow row, int pending) throws SQLException {
+    private static Decision discard(Session session, LocatedEvent row, int pending) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
         Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
@@ -113,7 +113,7 @@ public final class EventActions {
                     null,
                     id);
         }
-        EventRow row = withdrawn(session, id, Optional.of(Duration.ZERO));
+        LocatedEvent row = withdrawn(session, id, Optional.of(Duration.ZERO));
         if (row == null
                 || !(isRepairable(row.info())
                         || session.isRelayPaused(row.aggregate().channel()))) {
@@ -129,8 +129,8 @@ public final class EventActions {
     }
 
     /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
-    static @Nullable EventRow locked(Session session, UUID id) throws SQLException {
-        EventRow row = session.events().live(id).orElse(null);
+    static @Nullable LocatedEvent locked(Session session, UUID id) throws SQLException {
+        LocatedEvent row = session.events().live(id).orElse(null);
         if (row == null) {
             return null;
         }
@@ -143,9 +143,9 @@ public final class EventActions {
     }
 
     /** Like {@link #locked}, but treats an aggregate's first pending event as failed, since the relay may be retrying it in vain. */
-    private static @Nullable EventRow withdrawn(Session session, UUID id, Optional<Duration> retryAfter)
+    private static @Nullable LocatedEvent withdrawn(Session session, UUID id, Optional<Duration> retryAfter)
             throws SQLException {
-        EventRow row = locked(session, id);
+        LocatedEvent row = locked(session, id);
         if (row == null || row.info().state() != EventState.PENDING) {
             return row;
         }
@@ -153,7 +153,7 @@ public final class EventActions {
         return session.events().live(id).orElse(null);
     }
 
-    private static boolean isBlocker(Session session, EventRow row) throws SQLException {
+    private static boolean isBlocker(Session session, LocatedEvent row) throws SQLException {
         return row.info().sequence().isPresent()
                 && Blocks.blocker(session.sql(), row.aggregate()).equals(Optional.of(row.id()));
     }
@@ -187,7 +187,7 @@ public final class EventActions {
     }
 
     /** Says where the event is instead. */
-    private static Decision rejected(Session session, UUID id, @Nullable EventRow live) throws SQLException {
+    private static Decision rejected(Session session, UUID id, @Nullable LocatedEvent live) throws SQLException {
         if (live != null) {
             return Decision.rejected(
                     Audit.subject(session, live.aggregate(), id) + " " + describeState(session, live.info()) + ".",
@@ -198,7 +198,7 @@ public final class EventActions {
         String parked = copies.isEmpty()
                 ? ""
                 : " It is parked, so name the consumer, or use the ID of its copy: " + Copies.list(copies) + ".";
-        Optional<EventRow> row = session.events().anywhere(id);
+        Optional<LocatedEvent> row = session.events().anywhere(id);
         String state = row.isPresent()
                 ? describeState(session, row.get().info())
                 : "is not in the outbox"

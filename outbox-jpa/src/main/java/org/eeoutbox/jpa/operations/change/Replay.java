@@ -14,7 +14,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.state.Transitions;
@@ -79,7 +79,7 @@ public final class Replay {
     }
 
     /** The locks keep two replays of the same events apart. They lock no shard, since much history can take a while to read. */
-    private int copy(Session session, EventCriteria criteria, List<EventRow> rows, Instant due) throws SQLException {
+    private int copy(Session session, EventCriteria criteria, List<LocatedEvent> rows, Instant due) throws SQLException {
         Set<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));
         for (String channel : channels) {
@@ -87,12 +87,12 @@ public final class Replay {
         }
         Instant first = rows.get(0).info().since();
         Instant last = rows.get(rows.size() - 1).info().since();
-        List<UUID> ids = rows.stream().map(EventRow::id).toList();
+        List<UUID> ids = rows.stream().map(LocatedEvent::id).toList();
         int copied = Transitions.replay(session.sql(), ids, first, last, due);
         if (copied > 0) {
             // An id without a channel or a type may select several aggregates.
             List<AggregateKey> aggregates =
-                    rows.stream().map(EventRow::aggregate).distinct().toList();
+                    rows.stream().map(LocatedEvent::aggregate).distinct().toList();
             boolean named = (criteria.aggregateId().isPresent() || rows.size() == 1) && aggregates.size() == 1;
             String detail = copied + " events published from " + first + " to " + last + " are sent again, from event "
                     + ids.get(0) + " to " + ids.get(ids.size() - 1) + ".";

@@ -22,7 +22,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Copies;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
@@ -92,7 +92,7 @@ public final class Reprocess {
     }
 
     private Decision decide() throws SQLException {
-        EventInfo given = session.events().anywhere(id).map(EventRow::info).orElse(null);
+        EventInfo given = session.events().anywhere(id).map(LocatedEvent::info).orElse(null);
         try {
             if (!Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)) {
                 throw new Refusal(Migrations.needs(ConsumerTable.SCHEMA_VERSION, "Reprocessing"));

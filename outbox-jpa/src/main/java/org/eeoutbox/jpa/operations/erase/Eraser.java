@@ -26,7 +26,7 @@ public record Eraser(Operator operator, Intent intent) {
 
     /** Erases a tenant from this operator's store. */
     public Erasure tenant(String tenant) {
-        return tenantIfKnown(tenant).orElseGet(() -> new Erasure(false, TenantScope.NOTHING_FOUND, Map.of()));
+        return tenantIfKnown(tenant).orElseGet(() -> new Erasure(false, TenantErasure.NOTHING_FOUND, Map.of()));
     }
 
     /** Erases a tenant from several stores, given by their names. A store that has no rows of the tenant does not count. */
@@ -46,7 +46,7 @@ public record Eraser(Operator operator, Intent intent) {
         return explanations.isEmpty()
                 ? new Erasure(
                         false,
-                        TenantScope.NOTHING_FOUND + " Searched: " + String.join(", ", stores.keySet()) + ".",
+                        TenantErasure.NOTHING_FOUND + " Searched: " + String.join(", ", stores.keySet()) + ".",
                         rows)
                 : new Erasure(done, String.join(" ", explanations), rows);
     }
@@ -54,7 +54,7 @@ public record Eraser(Operator operator, Intent intent) {
     private Optional<Erasure> tenantIfKnown(String tenant) {
         String name = TenantRows.validName(tenant);
         ErasureSteps steps = new ErasureSteps(operator, "erase the tenant");
-        TenantScope scope = new TenantScope(steps, name);
+        TenantErasure scope = new TenantErasure(steps, name);
         Erasure erasure = run(steps, scope);
         return scope.isUnknown() ? Optional.empty() : Optional.of(erasure);
     }

@@ -13,7 +13,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventIds;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.HistoryLookUp;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
@@ -58,7 +58,7 @@ public record EventEraser(Operator operator, Intent intent) {
         // A request to reprocess may have been stored before the locks were free.
         events.addAll(session.copies().unpublished(id.toString()));
         for (EventInfo event : events) {
-            Optional<EventRow> live = session.events().live(event.id());
+            Optional<LocatedEvent> live = session.events().live(event.id());
             if (live.isPresent()) {
                 return new Erasure(
                         false,

@@ -43,10 +43,10 @@ final class Mentions {
     private final String plainId;
     private final String type;
     private final List<String> channels;
-    private final Redaction redaction;
+    private final IdRedaction redaction;
 
     /** The aggregate's own rows are on the given channels. */
-    Mentions(Operator operator, AggregateKey aggregate, String plainId, List<String> channels, Redaction redaction) {
+    Mentions(Operator operator, AggregateKey aggregate, String plainId, List<String> channels, IdRedaction redaction) {
         this.operator = operator;
         this.id = aggregate.id();
         this.plainId = plainId;

@@ -57,7 +57,7 @@ public record Copies(Sql sql) {
     public List<ParkedEvent> find(String id) throws SQLException {
         EventReader events = new EventReader(sql);
         UUID uuid = EventIds.parse(id).orElse(null);
-        EventRow own = uuid == null ? null : events.anywhere(uuid).orElse(null);
+        LocatedEvent own = uuid == null ? null : events.anywhere(uuid).orElse(null);
         if (own != null && isCopy(own.info())) {
             return List.of(describe(
                     own.info(), Optional.ofNullable(events.headers(own.id()).get(ORIGINAL_ID))));

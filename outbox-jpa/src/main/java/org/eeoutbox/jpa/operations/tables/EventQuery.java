@@ -53,8 +53,8 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     }
 
     /** Passes on all events, in pages that are not empty. No transaction is open while the action runs. */
-    public void forEachPage(Operator operator, int size, Consumer<List<EventRow>> action) {
-        List<EventRow> page = read(operator, size);
+    public void forEachPage(Operator operator, int size, Consumer<List<LocatedEvent>> action) {
+        List<LocatedEvent> page = read(operator, size);
         while (!page.isEmpty()) {
             action.accept(page);
             page = page.size() < size
@@ -73,11 +73,11 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         });
     }
 
-    private List<EventRow> read(Operator operator, int limit) {
+    private List<LocatedEvent> read(Operator operator, int limit) {
         return readListed(operator, limit).stream().map(Map.Entry::getKey).toList();
     }
 
-    private List<Map.Entry<EventRow, ListedEvent>> readListed(Operator operator, int limit) {
+    private List<Map.Entry<LocatedEvent, ListedEvent>> readListed(Operator operator, int limit) {
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
         StateTable table = StateTable.of(criteria.state());
         return operator.run(criteria.isScheduled() ? "find scheduled events" : "find events", session -> {
@@ -127,7 +127,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         return criteria.isScheduled() ? "e.available_at, e.id" : "e.id";
     }
 
-    private Cursor cursor(EventRow row) {
+    private Cursor cursor(LocatedEvent row) {
         if (isHistory()) {
             return Cursor.of(row.info().since(), row.position());
         }

@@ -33,7 +33,7 @@ public record EventReader(Sql sql) {
     private static final String WHOLE_ERROR = "e.error";
 
     /** Lists rows with the beginning of each error, since whole ones could fill the memory. {@code order} may be empty. */
-    public List<EventRow> list(StateTable table, Fragment condition, String order, int limit) throws SQLException {
+    public List<LocatedEvent> list(StateTable table, Fragment condition, String order, int limit) throws SQLException {
         String error = sql.syntax().prefix(WHOLE_ERROR, EventInfo.Failure.LISTED_ERROR);
         return sql.list(
                 row -> map(table, row),
@@ -41,7 +41,7 @@ public record EventReader(Sql sql) {
     }
 
     /** The first row in an order, with its whole error. */
-    public Optional<EventRow> first(StateTable table, Fragment condition, String order) throws SQLException {
+    public Optional<LocatedEvent> first(StateTable table, Fragment condition, String order) throws SQLException {
         return sql.first(
                 row -> map(table, row),
                 select(table, WHOLE_ERROR, "").where(condition).append(tail(order, 1)));
@@ -75,12 +75,12 @@ public record EventReader(Sql sql) {
     }
 
     /** The rows of {@link #list}, each with the names of its event and its consumer. */
-    List<Map.Entry<EventRow, ListedEvent>> listed(
+    List<Map.Entry<LocatedEvent, ListedEvent>> listed(
             StateTable table, Fragment condition, String order, int limit, boolean withConsumer) throws SQLException {
         String error = sql.syntax().prefix(WHOLE_ERROR, EventInfo.Failure.LISTED_ERROR);
         return sql.list(
                 row -> {
-                    EventRow event = map(table, row);
+                    LocatedEvent event = map(table, row);
                     Map<String, String> headers = Headers.fromDamagedColumn(row.getString("copy_headers"));
                     var failed = Optional.ofNullable(withConsumer ? row.getString("failed_consumer") : null);
                     return Map.entry(event, new LinkedRow(event.info(), headers, Optional.empty(), 0, failed).listed());
@@ -102,9 +102,9 @@ public record EventReader(Sql sql) {
     }
 
     /** Finds an unpublished event. */
-    public Optional<EventRow> live(UUID id) throws SQLException {
+    public Optional<LocatedEvent> live(UUID id) throws SQLException {
         for (StateTable table : StateTable.LIVE) {
-            Optional<EventRow> row = first(table, Fragment.of("e.id = ?", id), "");
+            Optional<LocatedEvent> row = first(table, Fragment.of("e.id = ?", id), "");
             if (row.isPresent()) {
                 return row;
             }
@@ -113,8 +113,8 @@ public record EventReader(Sql sql) {
     }
 
     /** Finds an unpublished event, or else its last publication. */
-    public Optional<EventRow> anywhere(UUID id) throws SQLException {
-        Optional<EventRow> live = live(id);
+    public Optional<LocatedEvent> anywhere(UUID id) throws SQLException {
+        Optional<LocatedEvent> live = live(id);
         if (live.isPresent()) {
             return live;
         }
@@ -124,7 +124,7 @@ public record EventReader(Sql sql) {
 
     /** The row that {@link #anywhere} finds, with its aggregate's block. */
     public Optional<EventDetails> details(UUID id) throws SQLException {
-        EventRow row = anywhere(id).orElse(null);
+        LocatedEvent row = anywhere(id).orElse(null);
         return row == null
                 ? Optional.empty()
                 : Optional.of(new EventDetails(row.info(), Blocks.of(sql, row.aggregate())));
@@ -132,7 +132,7 @@ public record EventReader(Sql sql) {
 
     /** The payload and headers of the row that {@link #anywhere} finds. */
     public Optional<EventContent> content(UUID id) throws SQLException {
-        EventRow event = anywhere(id).orElse(null);
+        LocatedEvent event = anywhere(id).orElse(null);
         if (event == null) {
             return Optional.empty();
         }
@@ -168,7 +168,7 @@ public record EventReader(Sql sql) {
         return (order.isEmpty() ? "" : " ORDER BY " + order) + sql.syntax().limit(limit);
     }
 
-    private EventRow map(StateTable table, ResultSet row) throws SQLException {
+    private LocatedEvent map(StateTable table, ResultSet row) throws SQLException {
         String aggregateId = row.getString("aggregateid");
         EventInfo info = new EventInfo(
                 sql.uuid(row, "id"),
@@ -185,7 +185,7 @@ public record EventReader(Sql sql) {
                 table == StateTable.WAITING ? Optional.of(waiting(row)) : Optional.empty(),
                 table.hasFailures() ? failure(row) : Optional.empty(),
                 row.getInt("has_tenant") == 1 ? QualifiedId.parse(aggregateId).tenant() : Optional.empty());
-        return new EventRow(info, row.getInt("shard"), row.getLong("position"));
+        return new LocatedEvent(info, row.getInt("shard"), row.getLong("position"));
     }
 
     /** An unknown type, a wrong store, a consumer's request and an open circuit are stored as a retry, which relays of earlier releases understand. */

@@ -14,7 +14,7 @@ import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventReader;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
@@ -97,7 +97,7 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
         // The call may have ended since, and the row would then have its error.
         return new EventReader(sql)
                 .first(StateTable.WAITING, Fragment.of("e.id = ? AND e.error_kind = ?", id.get(), kind), "")
-                .map(EventRow::info)
+                .map(LocatedEvent::info)
                 .orElse(null);
     }
 

@@ -194,15 +194,15 @@ final class EventDescriber {
         }
         List<ConsumerView> views = new ArrayList<>();
         for (String name : names) {
-            ConsumerFacts.Traces traces = new ConsumerFacts.Traces(
+            ConsumerEvidence.Traces traces = new ConsumerEvidence.Traces(
                     event.copies().stream()
                             .filter(copy -> name.equals(parkedFor.get(copy.channel())))
                             .toList(),
                     event.actions().stream()
                             .filter(action -> name.equals(parkedFor.get(action.channel())))
                             .toList());
-            ConsumerFacts facts =
-                    new ConsumerFacts(name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
+            ConsumerEvidence facts =
+                    new ConsumerEvidence(name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
             Optional<ConsumerView> reprocessing = event.requests().stream()
                     .filter(request -> !traces.only(request::equals).isEmpty())
                     .findFirst()

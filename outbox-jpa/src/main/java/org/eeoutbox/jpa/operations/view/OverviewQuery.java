@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.EventReader;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -202,7 +202,7 @@ public record OverviewQuery(
 
     private Optional<EventInfo> oldest(String channel) throws SQLException {
         List<EventInfo> heads = new ArrayList<>();
-        for (Optional<EventRow> head = headAfter(channel, -1);
+        for (Optional<LocatedEvent> head = headAfter(channel, -1);
                 head.isPresent();
                 head = headAfter(channel, head.get().shard())) {
             heads.add(head.get().info());
@@ -234,7 +234,7 @@ public record OverviewQuery(
     private Optional<EventInfo> firstWaiting(Fragment condition, String order) throws SQLException {
         return new EventReader(sql)
                 .list(StateTable.WAITING, condition, order, 1).stream()
-                        .map(EventRow::info)
+                        .map(LocatedEvent::info)
                         .findFirst();
     }
 
@@ -247,7 +247,7 @@ public record OverviewQuery(
         return id.isEmpty() ? Optional.empty() : firstWaiting(Fragment.of("e.id = ?", id.get()), "");
     }
 
-    private Optional<EventRow> headAfter(String channel, int shard) throws SQLException {
+    private Optional<LocatedEvent> headAfter(String channel, int shard) throws SQLException {
         return new EventReader(sql)
                 .first(
                         StateTable.PENDING,

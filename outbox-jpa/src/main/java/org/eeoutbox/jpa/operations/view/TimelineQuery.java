@@ -10,7 +10,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventReader;
-import org.eeoutbox.jpa.operations.tables.EventRow;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.HistoryLookUp;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
@@ -30,25 +30,25 @@ public record TimelineQuery(AggregateKey aggregate, Paging paging, Optional<Curs
 
     public Timeline read(Session session) throws SQLException {
         Sql sql = session.sql();
-        List<EventRow> rows = new ArrayList<>();
+        List<LocatedEvent> rows = new ArrayList<>();
         for (EventState state : EventState.values()) {
             rows.addAll(HistoryLookUp.runIf(state == EventState.PUBLISHED, sql, lookUp -> newest(lookUp, state)));
         }
         // The sort is stable, so ties stay as they were read.
-        rows.sort(Comparator.comparingLong(EventRow::position).reversed());
+        rows.sort(Comparator.comparingLong(LocatedEvent::position).reversed());
         Optional<EventDetails.Block> block = Blocks.of(sql, aggregate);
-        Optional<EventRow> blocker = block.isPresent() && block.get().held()
+        Optional<LocatedEvent> blocker = block.isPresent() && block.get().held()
                 ? session.events().live(block.get().eventId())
                 : Optional.empty();
         Page<EventInfo> page = paging.page(
                 rows,
-                EventRow::info,
+                LocatedEvent::info,
                 row -> Cursor.of(row.position(), row.info().state(), row.info().since(), row.id()));
-        return new Timeline(page, block, blocker.map(EventRow::info));
+        return new Timeline(page, block, blocker.map(LocatedEvent::info));
     }
 
     /** Finds the page's positions first: an index has their order, so that only one page of rows is sorted. */
-    private List<EventRow> newest(Sql sql, EventState state) throws SQLException {
+    private List<LocatedEvent> newest(Sql sql, EventState state) throws SQLException {
         StateTable table = StateTable.of(state);
         Fragment condition = Fragment.of(
                         "e.channel = ? AND e.aggregatetype = ? AND e.aggregateid = ?",

@@ -70,7 +70,7 @@ public final class Container implements AutoCloseable {
 
         SessionBeans sessionBeans = new SessionBeans(deployment.classes());
         weld = builder(deployment)
-                .addServices(new Transactions(), units, new Resources(database.source()))
+                .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
                 .addExtension(sessionBeans)
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
                         .priority(0)
@@ -87,7 +87,7 @@ public final class Container implements AutoCloseable {
                 weld.select(RequestContextController.class).get();
         request.activate();
         opened.push(request::deactivate);
-        opened.push(Transactions::rollBackIfOpen);
+        opened.push(NarayanaServices::rollBackIfOpen);
         sessionBeans.start(weld);
     }
 

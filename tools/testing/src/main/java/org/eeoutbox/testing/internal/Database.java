@@ -32,7 +32,7 @@ final class Database implements AutoCloseable {
                 .connectionPoolConfiguration(settings -> settings.maxSize(POOL_SIZE)
                         .acquisitionTimeout(Duration.ofSeconds(30))
                         .transactionIntegration(
-                                new NarayanaTransactionIntegration(Transactions.MANAGER, Transactions.REGISTRY))
+                                new NarayanaTransactionIntegration(NarayanaServices.MANAGER, NarayanaServices.REGISTRY))
                         .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))));
     }
 

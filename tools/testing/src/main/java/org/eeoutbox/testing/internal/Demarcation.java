@@ -15,7 +15,7 @@ public class Demarcation {
     @Transactional(Transactional.TxType.REQUIRES_NEW)
     public void runAndRollBack(Runnable work) {
         work.run();
-        Transactions.REGISTRY.setRollbackOnly();
+        NarayanaServices.REGISTRY.setRollbackOnly();
     }
 
     @Transactional(Transactional.TxType.NOT_SUPPORTED)
@@ -24,7 +24,7 @@ public class Demarcation {
     }
 
     public void requireNone(String operation) {
-        if (Transactions.isOpen()) {
+        if (NarayanaServices.isOpen()) {
             throw new IllegalStateException(operation + " was called inside a transaction. Commit or roll back first.");
         }
     }

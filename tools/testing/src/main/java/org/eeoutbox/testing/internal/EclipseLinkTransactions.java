@@ -8,11 +8,11 @@ import org.eclipse.persistence.transaction.JTA11TransactionController;
 public final class EclipseLinkTransactions extends JTA11TransactionController {
     @Override
     protected TransactionManager acquireTransactionManager() {
-        return Transactions.MANAGER;
+        return NarayanaServices.MANAGER;
     }
 
     @Override
     protected TransactionSynchronizationRegistry acquireTransactionSynchronizationRegistry() {
-        return Transactions.REGISTRY;
+        return NarayanaServices.REGISTRY;
     }
 }

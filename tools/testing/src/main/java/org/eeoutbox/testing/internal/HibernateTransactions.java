@@ -11,17 +11,17 @@ public final class HibernateTransactions extends AbstractJtaPlatform {
 
     @Override
     protected TransactionManager locateTransactionManager() {
-        return Transactions.MANAGER;
+        return NarayanaServices.MANAGER;
     }
 
     @Override
     protected UserTransaction locateUserTransaction() {
-        return Transactions.USER;
+        return NarayanaServices.USER;
     }
 
     /** Interposed, as on a server, so that Hibernate flushes after the {@code BEFORE_COMPLETION} observers. */
     @Override
     public void registerSynchronization(Synchronization flush) {
-        Transactions.REGISTRY.registerInterposedSynchronization(flush);
+        NarayanaServices.REGISTRY.registerInterposedSynchronization(flush);
     }
 }

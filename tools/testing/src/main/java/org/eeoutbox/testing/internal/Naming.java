@@ -25,9 +25,9 @@ public final class Naming implements InitialContextFactory {
         dataSourceNames.forEach(name -> BOUND.put(name, source));
         BOUND.put(DEFAULT_SOURCE, source);
         for (String namespace : List.of("java:comp/", "java:/")) {
-            BOUND.put(namespace + "TransactionManager", Transactions.MANAGER);
-            BOUND.put(namespace + "TransactionSynchronizationRegistry", Transactions.REGISTRY);
-            BOUND.put(namespace + "UserTransaction", Transactions.USER);
+            BOUND.put(namespace + "TransactionManager", NarayanaServices.MANAGER);
+            BOUND.put(namespace + "TransactionSynchronizationRegistry", NarayanaServices.REGISTRY);
+            BOUND.put(namespace + "UserTransaction", NarayanaServices.USER);
         }
         String previous = System.setProperty(Context.INITIAL_CONTEXT_FACTORY, Naming.class.getName());
         return () -> {

@@ -18,25 +18,25 @@ record ScopedEntityManager(EntityManagerFactory factory) {
         if (method.getName().equals("close")) {
             throw new IllegalStateException("A container-managed EntityManager cannot be closed.");
         }
-        if (!Transactions.isOpen() && WRITES.contains(method.getName())) {
+        if (!NarayanaServices.isOpen() && WRITES.contains(method.getName())) {
             throw new TransactionRequiredException("EntityManager." + method.getName() + " needs a transaction.");
         }
         try {
             // A query outlives this call, so its entity manager stays open until the factory closes.
-            return method.invoke(Transactions.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
+            return method.invoke(NarayanaServices.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         }
     }
 
     private EntityManager ofTransaction() {
-        if (Transactions.REGISTRY.getResource(this) instanceof EntityManager known) {
+        if (NarayanaServices.REGISTRY.getResource(this) instanceof EntityManager known) {
             return known;
         }
         EntityManager created = factory.createEntityManager();
-        Transactions.REGISTRY.putResource(this, created);
-        if (!Transactions.REGISTRY.getRollbackOnly()) {
-            Transactions.REGISTRY.registerInterposedSynchronization(new Closing(created));
+        NarayanaServices.REGISTRY.putResource(this, created);
+        if (!NarayanaServices.REGISTRY.getRollbackOnly()) {
+            NarayanaServices.REGISTRY.registerInterposedSynchronization(new Closing(created));
         }
         return created;
     }

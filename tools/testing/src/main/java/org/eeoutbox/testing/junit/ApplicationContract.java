@@ -63,7 +63,7 @@ final class ApplicationContract {
                 consumers(),
                 new ParkingChannels(codec.config()).of(registry.channels()),
                 registry.declarations().groups(),
-                new Destinations(codec.config())
+                new ContractDestinations(codec.config())
                         .of(channels, registry.declarations().facts().channels()));
         for (Object sample : samples) {
             if (!known.contains(classOf(sample))) {

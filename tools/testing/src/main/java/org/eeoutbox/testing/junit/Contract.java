@@ -11,7 +11,7 @@ import java.util.Set;
  * @param revision 1 for a file of release 5, whose check found less
  * @param parking see {@link ParkingChannels}
  * @param groups by channel
- * @param destinations see {@link Destinations}
+ * @param destinations see {@link ContractDestinations}
  */
 record Contract(
         int revision,

@@ -40,7 +40,7 @@ final class ContractChanges {
                     reported.add(each.event());
                 }));
         recorded.published().forEach(this::aggregate);
-        problems.addAll(Destinations.problems(recorded.destinations(), current.destinations()));
+        problems.addAll(ContractDestinations.problems(recorded.destinations(), current.destinations()));
         recorded.consumers().forEach(this::consumer);
         problems.addAll(ParkingChannels.problems(recorded.parking(), current));
         recorded.groups().forEach(this::group);

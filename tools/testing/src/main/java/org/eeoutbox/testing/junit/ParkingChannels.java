@@ -57,7 +57,7 @@ record ParkingChannels(Config config) {
                         .anyMatch(each -> each.channel().equals(channelOf(key))))
                 .map(key -> "The channel '" + channelOf(key) + "' no longer parks failed events. Those that are parked"
                         + " would never be retried, and later events of their aggregates would overtake them. Set '"
-                        + Destinations.profileOf(key) + "outbox.consumer." + channelOf(key) + ".on-failure=park', or"
+                        + ContractDestinations.profileOf(key) + "outbox.consumer." + channelOf(key) + ".on-failure=park', or"
                         + " wait until none is parked.")
                 .toList();
     }
@@ -67,6 +67,6 @@ record ParkingChannels(Config config) {
     }
 
     private static String channelOf(String key) {
-        return key.substring(Destinations.profileOf(key).length());
+        return key.substring(ContractDestinations.profileOf(key).length());
     }
 }

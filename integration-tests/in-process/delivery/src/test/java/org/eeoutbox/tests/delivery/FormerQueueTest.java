@@ -22,7 +22,7 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
-import org.eeoutbox.relay.delivery.route.Tables;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
@@ -82,7 +82,7 @@ public class FormerQueueTest {
         AtomicLong clock = new AtomicLong(Duration.ofDays(1).toNanos());
         FormerQueue queue =
                 new Hold(billing(), (store, shard) -> {}, clock::get).former().get(0);
-        Tables tables = new Tables("default", beans.select(Parking.class)::get, () -> true, () -> true);
+        StoreHandle tables = new StoreHandle("default", beans.select(Parking.class)::get, () -> true, () -> true);
         assertThat(queue.isInUse()).as("before it has asked").isTrue();
         queue.refresh(tables);
         assertThat(queue.isInUse()).isFalse();
@@ -97,7 +97,7 @@ public class FormerQueueTest {
         assertThat(queue.isInUse()).isTrue();
 
         clock.addAndGet(Duration.ofSeconds(5).toNanos());
-        queue.refresh(new Tables("default", FormerQueueTest::unavailable, () -> false, () -> true));
+        queue.refresh(new StoreHandle("default", FormerQueueTest::unavailable, () -> false, () -> true));
         assertThat(queue.isInUse()).isTrue();
     }
 

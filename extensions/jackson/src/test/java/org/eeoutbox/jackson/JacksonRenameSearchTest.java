@@ -10,7 +10,7 @@ import java.util.Map;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.junit.jupiter.api.Test;
 
-class RenameSearchTest {
+class JacksonRenameSearchTest {
     public record Line(
             @JsonProperty("sku") String item,
             @JsonAlias("pieces") int count) {}

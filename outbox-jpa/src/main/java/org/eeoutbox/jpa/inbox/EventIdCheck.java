@@ -13,7 +13,7 @@ import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.Quantities;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.CloudEventReader;
 import org.eeoutbox.jpa.inbox.transport.GenericReader;
 import org.eeoutbox.jpa.inbox.transport.HeaderReader;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Checks at deployment that a channel's connector passes an event id to a consumer method. */
 @NullMarked
-record IncomingChannel(String name, Config config) {
+record EventIdCheck(String name, Config config) {
 
     /**
      * Returns warnings, and throws for what cannot work. In-memory channels and unknown connectors are not checked.
@@ -30,7 +30,7 @@ record IncomingChannel(String name, Config config) {
      * @param customized whether the application has beans that can change a message's payload or metadata
      */
     List<String> check(IdempotentMethod consumer, boolean customized) {
-        Optional<HeaderReader.Connector> connector = Attributes.TRANSPORTS.stream()
+        Optional<HeaderReader.Connector> connector = EventAttributes.TRANSPORTS.stream()
                 .flatMap(reader -> reader.connectors().stream())
                 .filter(each -> has("connector", each.name()::equalsIgnoreCase))
                 .findFirst();
@@ -83,8 +83,8 @@ record IncomingChannel(String name, Config config) {
 
     /** A custom deserializer can copy the headers into a payload class. */
     private static boolean mayHoldId(Class<?> payload) {
-        return Attributes.areIn(payload)
-                && Attributes.transport(payload).isEmpty()
+        return EventAttributes.areIn(payload)
+                && EventAttributes.transport(payload).isEmpty()
                 && !GenericReader.isMapLike(payload);
     }
 

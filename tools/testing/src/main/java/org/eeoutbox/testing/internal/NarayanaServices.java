@@ -17,7 +17,7 @@ import jakarta.transaction.UserTransaction;
 import org.jboss.weld.transaction.spi.TransactionServices;
 
 /** Narayana, set up to open no socket and write no file, and connected to Weld's transactional observers. */
-final class Transactions implements TransactionServices {
+final class NarayanaServices implements TransactionServices {
     private static final JTAEnvironmentBean JTA = configure();
     static final TransactionManager MANAGER = JTA.getTransactionManager();
     static final TransactionSynchronizationRegistry REGISTRY = JTA.getTransactionSynchronizationRegistry();

@@ -10,9 +10,9 @@ import org.eeoutbox.internal.consumer.Parking;
  * @param available probes its database, and may block
  * @param listed whether the application still has it
  */
-public record Tables(String name, Supplier<Parking> parking, BooleanSupplier available, BooleanSupplier listed) {
+public record StoreHandle(String name, Supplier<Parking> parking, BooleanSupplier available, BooleanSupplier listed) {
 
-    public boolean is(Tables other) {
+    public boolean is(StoreHandle other) {
         return name.equals(other.name);
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /** What operators can do. Each action needs a reason and is audited. */
-enum Action implements Route {
+enum OperatorAction implements ConsoleRoute {
     REVEAL("Show payload", "id consumer", "Shows the payload and headers. The audit log records that you saw them."),
     REPAIR(
             "Repair",
@@ -70,7 +70,7 @@ enum Action implements Route {
     final String description;
     private final String parameters;
 
-    Action(String title, String parameters, String description) {
+    OperatorAction(String title, String parameters, String description) {
         this.title = title;
         this.parameters = parameters;
         this.description = description;
@@ -78,7 +78,7 @@ enum Action implements Route {
 
     @Override
     public List<String> parameters() {
-        return Route.names(parameters + (this == REVEAL ? " reason" : " reason dryRun") + " store");
+        return ConsoleRoute.names(parameters + (this == REVEAL ? " reason" : " reason dryRun") + " store");
     }
 
     /** Whether a consumer among the parameters chooses the row of an event, or the queue of an aggregate. */

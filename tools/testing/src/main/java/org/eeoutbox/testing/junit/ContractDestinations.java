@@ -20,7 +20,7 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
  * The topics, queues and exchanges of the channels that have a connector, under keys such as {@code outgoing.orders}. A test
  * does not run with the profile of production, so a profile that differs has its own key, such as {@code %prod.outgoing.orders}.
  */
-record Destinations(Config config) {
+record ContractDestinations(Config config) {
 
     private static final String OUTGOING = "outgoing.";
     private static final String NO_PROFILE = "";

@@ -15,7 +15,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** The partitions that a channel owns, and their shares of its 16 MiB. One thread changes it, and any may read. */
-final class Partitions {
+final class OwnedPartitions {
 
     /** The most that is kept of one poll, apart from its last record. */
     static final long POLL_BYTES = 4L << 20;

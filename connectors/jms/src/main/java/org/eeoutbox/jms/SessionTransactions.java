@@ -7,7 +7,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 
 /** What commits and rolls back the work of a connection factory's sessions. */
-enum Transactions {
+enum SessionTransactions {
     /** The JTA transaction, in which the server enlists the session. */
     JTA("JTA"),
     /** The session itself. */
@@ -17,7 +17,7 @@ enum Transactions {
 
     private final String word;
 
-    Transactions(String word) {
+    SessionTransactions(String word) {
         this.word = word;
     }
 
@@ -25,7 +25,7 @@ enum Transactions {
      * Examines a pooled connection within a JTA transaction, which the caller rolls back. A pool may be configured not to
      * enlist its connections, and no standard method reports that.
      */
-    static Transactions of(Connection connection) throws JMSException {
+    static SessionTransactions of(Connection connection) throws JMSException {
         Session session;
         try {
             session = connection.createSession(true, Session.SESSION_TRANSACTED);

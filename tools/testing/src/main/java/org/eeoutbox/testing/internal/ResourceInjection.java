@@ -10,7 +10,7 @@ import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
 import org.jspecify.annotations.Nullable;
 
 /** Injects {@code @Resource} by type. A resource that only a server has fails when it is used, not at deployment. */
-record Resources(DataSource source) implements ResourceInjectionServices {
+record ResourceInjection(DataSource source) implements ResourceInjectionServices {
     @Override
     public ResourceReferenceFactory<Object> registerResourceInjectionPoint(InjectionPoint point) {
         return () -> new SimpleResourceReference<>(resource(point));
@@ -25,7 +25,7 @@ record Resources(DataSource source) implements ResourceInjectionServices {
         if (!(point.getType() instanceof Class<?> type) || !type.isInterface()) {
             throw Proxies.unsupported("The resource " + point.getMember());
         }
-        return Stream.<Object>of(source, Transactions.REGISTRY, Transactions.USER, Transactions.MANAGER)
+        return Stream.<Object>of(source, NarayanaServices.REGISTRY, NarayanaServices.USER, NarayanaServices.MANAGER)
                 .filter(type::isInstance)
                 .findFirst()
                 .orElseGet(() -> Proxies.of(type, (method, arguments) -> ejbContext(method)));
@@ -33,10 +33,10 @@ record Resources(DataSource source) implements ResourceInjectionServices {
 
     private static @Nullable Object ejbContext(Method method) {
         return switch (method.getName()) {
-            case "getUserTransaction" -> Transactions.USER;
-            case "getRollbackOnly" -> Transactions.REGISTRY.getRollbackOnly();
+            case "getUserTransaction" -> NarayanaServices.USER;
+            case "getRollbackOnly" -> NarayanaServices.REGISTRY.getRollbackOnly();
             case "setRollbackOnly" -> {
-                Transactions.REGISTRY.setRollbackOnly();
+                NarayanaServices.REGISTRY.setRollbackOnly();
                 yield null;
             }
             default -> throw Proxies.unsupported(method);

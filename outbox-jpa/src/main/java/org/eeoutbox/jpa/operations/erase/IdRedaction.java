@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces an aggregate's id in the text of a row that is not its own. Where tenants share ids, {@code 42} in a tenant's row
  * means that tenant's aggregate, and so does {@code globex/42} in any row.
  */
-final class Redaction {
+final class IdRedaction {
 
     private static final String NEVER = "(?!)";
 
@@ -24,7 +24,7 @@ final class Redaction {
     private final Pattern inRowsWithoutTenant;
 
     /** {@code shared} says whether other tenants may have an aggregate with the same plain id. */
-    Redaction(QualifiedId id, boolean shared) {
+    IdRedaction(QualifiedId id, boolean shared) {
         this.tenant = id.tenant();
         this.shared = shared;
         String plain = id.plain();

@@ -19,13 +19,13 @@ import java.util.TreeSet;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 
 /** Finds the properties that a payload's objects lack, and those that Jackson has ignored. */
-final class RenameSearch {
+final class JacksonRenameSearch {
 
     private final DeserializationConfig config;
     private final DeserializationContext context;
     private final Set<UnmatchedProperties> found = new LinkedHashSet<>();
 
-    RenameSearch(ObjectMapper mapper) {
+    JacksonRenameSearch(ObjectMapper mapper) {
         config = mapper.getDeserializationConfig();
         context = ((DefaultDeserializationContext) mapper.getDeserializationContext()).createDummyInstance(config);
     }

@@ -7,7 +7,7 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.tenant.QualifiedId;
-import org.eeoutbox.jpa.inbox.transport.Attributes;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 
@@ -17,13 +17,13 @@ import org.eeoutbox.jpa.wiring.stores.CurrentStore;
  * @param schema the tables of the current tenant's store
  * @param tenant the name that keeps the event's keys apart from those of other tenants; empty if they need none
  */
-public record Recipient(Schema schema, Optional<String> tenant) {
+public record TenantRecipient(Schema schema, Optional<String> tenant) {
 
     /** A store that is unlisted or has unfit tables counts as an outage, so that the event is retried and never skipped. */
-    public static Recipient current(CurrentStore stores, String consumer) {
+    public static TenantRecipient current(CurrentStore stores, String consumer) {
         try {
             CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
-            return new Recipient(scope.store().schema(), scope.tenant());
+            return new TenantRecipient(scope.store().schema(), scope.tenant());
         } catch (OutboxConfigurationException e) {
             throw new OutboxStoreException("The inbox cannot use the tenant's store. " + e.getMessage(), e);
         }
@@ -33,8 +33,8 @@ public record Recipient(Schema schema, Optional<String> tenant) {
      * An outbox's own event keeps its keys. Its id is globally unique, and its position names the tenant exactly if its
      * producer has counted per tenant.
      */
-    public Recipient of(EventMetadata event) {
-        return tenant.isPresent() && isFromOutbox(event) ? new Recipient(schema, Optional.empty()) : this;
+    public TenantRecipient of(EventMetadata event) {
+        return tenant.isPresent() && isFromOutbox(event) ? new TenantRecipient(schema, Optional.empty()) : this;
     }
 
     /** Of the UUIDs that have a source, {@link ReceivedEvent} leaves only an outbox's without a scope. */
@@ -42,7 +42,7 @@ public record Recipient(Schema schema, Optional<String> tenant) {
         String id = event.attribute("id").orElse(null);
         return event.attribute("source").isPresent()
                 && event.attribute("aggregatetype").isPresent()
-                && Attributes.read(event)
+                && EventAttributes.read(event)
                         .filter(read -> read.id().equals(id) && read.idScope().isEmpty())
                         .isPresent();
     }

@@ -16,7 +16,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.Capture;
-import org.eeoutbox.jpa.inbox.tenant.Recipient;
+import org.eeoutbox.jpa.inbox.tenant.TenantRecipient;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.transaction.CommitProof;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
@@ -44,9 +44,9 @@ import org.jspecify.annotations.Nullable;
  * With a later commit, these writes repeat once. In auto-commit they do not repeat, but they precede the effects of the
  * batch's earlier events. pgjdbc 42.7.13 and later are in auto-commit after an SQL {@code ROLLBACK} in an XA transaction.
  */
-public final class Batch implements SharedTransaction, Synchronization {
+public final class InboxBatch implements SharedTransaction, Synchronization {
 
-    private static final ThreadLocal<Batch> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<InboxBatch> CURRENT = new ThreadLocal<>();
 
     private final TransactionSynchronizationRegistry registry;
     private final EntityManager em;
@@ -70,7 +70,7 @@ public final class Batch implements SharedTransaction, Synchronization {
     private volatile boolean committed;
 
     /** @param usedBean describes a transaction-scoped bean that the thread's transaction has used */
-    Batch(
+    InboxBatch(
             HostModule host,
             OwnTransaction ownTransaction,
             TenantHook hook,
@@ -86,14 +86,14 @@ public final class Batch implements SharedTransaction, Synchronization {
     }
 
     /** The batch in whose transaction this thread is calling a consumer. */
-    public static Optional<Batch> current() {
-        return Optional.ofNullable(CURRENT.get()).filter(Batch::isCurrent);
+    public static Optional<InboxBatch> current() {
+        return Optional.ofNullable(CURRENT.get()).filter(InboxBatch::isCurrent);
     }
 
     /** Makes the calls in the thread's transaction. Marks the transaction for rollback itself, since Payara would commit after an {@code Error}. */
     boolean run(Predicate<SharedTransaction> calls) {
         try {
-            registry.putResource(Batch.class, this);
+            registry.putResource(InboxBatch.class, this);
             registry.registerInterposedSynchronization(this);
             CURRENT.set(this);
             declined = !calls.test(this);
@@ -142,7 +142,7 @@ public final class Batch implements SharedTransaction, Synchronization {
     @Override
     public void begin(String consumer, Duration lockTimeout) {
         this.consumer = consumer;
-        if (Recipient.current(stores, consumer).schema().dialect().hasStatementTimeouts()) {
+        if (TenantRecipient.current(stores, consumer).schema().dialect().hasStatementTimeouts()) {
             lockTimeoutSeconds = (int) Math.max(1, lockTimeout.toSeconds());
         }
         hook.prepare();
@@ -213,7 +213,7 @@ public final class Batch implements SharedTransaction, Synchronization {
     @Override
     public boolean isCurrent() {
         return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION
-                && equals(registry.getResource(Batch.class));
+                && equals(registry.getResource(InboxBatch.class));
     }
 
     @Override
@@ -278,7 +278,7 @@ public final class Batch implements SharedTransaction, Synchronization {
 
         @Override
         public void afterCompletion(int status) {
-            Batch.this.afterCompletion(status);
+            InboxBatch.this.afterCompletion(status);
         }
     }
 }

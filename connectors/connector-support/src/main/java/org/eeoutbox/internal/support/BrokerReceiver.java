@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the connector's message
  */
-public interface Receiver<M> {
+public interface BrokerReceiver<M> {
 
     /**
      * One connection to the broker, confined to the loop's thread. Each call should return within a second or so, since
@@ -16,7 +16,7 @@ public interface Receiver<M> {
     interface Client extends AutoCloseable {
 
         /**
-         * Waits briefly for messages, keeps them for {@link Receiver#poll}, and then calls {@link ReceiveLoop#wake}.
+         * Waits briefly for messages, keeps them for {@link BrokerReceiver#poll}, and then calls {@link ReceiveLoop#wake}.
          *
          * @throws Exception if the client has failed
          */

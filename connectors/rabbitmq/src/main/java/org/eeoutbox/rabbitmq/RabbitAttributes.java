@@ -12,7 +12,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.support.AttributeReader;
 
 /** A channel's configuration, for both the binding and the connector. Errors omit values, which may be credentials. */
-final class Attributes extends AttributeReader {
+final class RabbitAttributes extends AttributeReader {
 
     /** The limit of AMQP's short strings: names, routing keys and most properties. */
     static final int MAX_NAME_BYTES = 255;
@@ -47,14 +47,14 @@ final class Attributes extends AttributeReader {
 
     private final String channel;
 
-    Attributes(String channel, Function<String, Optional<String>> values) {
+    RabbitAttributes(String channel, Function<String, Optional<String>> values) {
         super(values);
         this.channel = channel;
     }
 
-    static Attributes of(Config config) {
+    static RabbitAttributes of(Config config) {
         warnOfUnknown(config, KNOWN);
-        return new Attributes(
+        return new RabbitAttributes(
                 config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class),
                 attribute -> config.getOptionalValue(attribute, String.class));
     }

@@ -20,7 +20,7 @@ import org.eeoutbox.spi.Housekeeping;
  * One listed store on this node: its relay, its polls and its retention. The supervisor's thread starts all of them, and
  * none of its calls reaches the database. Any thread may report commits and ask for the status.
  */
-final class ListedStore {
+final class SupervisedStore {
 
     private static final Duration UNRESPONSIVE = Duration.ofSeconds(10);
 
@@ -45,7 +45,7 @@ final class ListedStore {
     private volatile Chore retention = Chore.NONE;
 
     /** The relay is empty on a node that only stores events. */
-    ListedStore(Store store, Optional<StoreRelay> relay, StoreRuntime runtime) {
+    SupervisedStore(Store store, Optional<StoreRelay> relay, StoreRuntime runtime) {
         this.store = store;
         this.relay = relay;
         this.runtime = runtime;

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** How one consumer's turn at an event has ended. It is made once, and only {@link Rules} decides what follows from it. */
-public sealed interface Verdict {
+public sealed interface CallVerdict {
 
-    Verdict DONE = new Done();
-    Verdict ABANDONED = new Abandoned();
+    CallVerdict DONE = new Done();
+    CallVerdict ABANDONED = new Abandoned();
 
     /** The failure behind a verdict, even if the call is repeated first. */
-    static Optional<Failure> failureOf(Verdict verdict) {
+    static Optional<Failure> failureOf(CallVerdict verdict) {
         if (verdict instanceof Conflict conflict) {
             return Optional.of(conflict.otherwise());
         }
@@ -21,13 +21,13 @@ public sealed interface Verdict {
     }
 
     /** The consumer needs nothing more of the event. */
-    record Done() implements Verdict {}
+    record Done() implements CallVerdict {}
 
     /** The event is no longer this thread's: an operator, a rebalance, a stop or the watchdog has taken it. */
-    record Abandoned() implements Verdict {}
+    record Abandoned() implements CallVerdict {}
 
     /** The consumer was not called, and nothing has failed. */
-    enum NotCalled implements Verdict {
+    enum NotCalled implements CallVerdict {
         /** The aggregate has a few parked events, which the relay is delivering right now. */
         QUEUE_DRAINS,
         /** The aggregate has parked events that will not be delivered soon. */
@@ -47,10 +47,10 @@ public sealed interface Verdict {
     }
 
     /** The call has lost a deadlock, which a batch may have caused. If that keeps happening, it is an ordinary failure. */
-    record Conflict(Failure otherwise) implements Verdict {}
+    record Conflict(Failure otherwise) implements CallVerdict {}
 
     /** The call has lost a connection, yet our database responds. Either that has just come back, or another one is down. */
-    record LostConnection(Failure otherwise) implements Verdict {}
+    record LostConnection(Failure otherwise) implements CallVerdict {}
 
     /**
      * The call has failed.
@@ -58,7 +58,7 @@ public sealed interface Verdict {
      * @param where the method that has failed, or else the consumer or the channel
      * @param delay the wait that the consumer has asked for, or that for an unavailable tenant or an open circuit breaker; zero for the other kinds
      */
-    record Failure(Kind kind, String where, Throwable cause, Duration delay) implements Verdict {
+    record Failure(Kind kind, String where, Throwable cause, Duration delay) implements CallVerdict {
 
         public Failure(Kind kind, String where, Throwable cause) {
             this(kind, where, cause, Duration.ZERO);

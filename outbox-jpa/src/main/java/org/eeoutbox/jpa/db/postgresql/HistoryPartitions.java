@@ -20,7 +20,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
  * is past its retention. A role that may not create tables leaves everything in the default partition, where the batches
  * clean up.
  */
-final class Partitions implements RetentionDialect.HistoryTables {
+final class HistoryPartitions implements RetentionDialect.HistoryTables {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
@@ -57,7 +57,7 @@ final class Partitions implements RetentionDialect.HistoryTables {
     private final AtomicInteger inUse = new AtomicInteger();
     private volatile boolean mayNot;
 
-    Partitions(RetentionDialect.Runner transactions, Names names) {
+    HistoryPartitions(RetentionDialect.Runner transactions, Names names) {
         this.transactions = transactions;
         this.names = names;
     }

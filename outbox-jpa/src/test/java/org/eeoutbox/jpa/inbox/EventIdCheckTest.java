@@ -25,7 +25,7 @@ import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IncomingChannelTest {
+class EventIdCheckTest {
 
     @Idempotent("c")
     interface Consumers {
@@ -124,7 +124,7 @@ class IncomingChannelTest {
                 .filter(each -> each.getName().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new IncomingChannel("in", config.build())
+        return new EventIdCheck("in", config.build())
                 .check(IdempotentMethod.of(ConsumerSignature.of(method.getDeclaringClass(), method)), customized);
     }
 }

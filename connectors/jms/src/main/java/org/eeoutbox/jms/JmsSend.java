@@ -4,7 +4,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** A message that awaits its ack or nack, and the nanosecond after which it is no longer sent. */
-record Send(Message<?> message, OutgoingEvent event, long deadline) {
+record JmsSend(Message<?> message, OutgoingEvent event, long deadline) {
 
     void ack() {
         message.ack();

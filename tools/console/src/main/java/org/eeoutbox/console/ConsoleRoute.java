@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A name below the console's root for a page, and below {@code api/} for JSON. */
-sealed interface Route permits Query, Action {
+sealed interface ConsoleRoute permits Query, OperatorAction {
 
     String AGGREGATE = "channel aggregateType aggregateId tenant";
     String FILTERS = AGGREGATE + " consumer type errorKind from until";
@@ -25,11 +25,11 @@ sealed interface Route permits Query, Action {
                 .toList();
     }
 
-    static Stream<Route> all() {
-        return Stream.concat(Stream.of(Query.values()), Stream.of(Action.values()));
+    static Stream<ConsoleRoute> all() {
+        return Stream.concat(Stream.of(Query.values()), Stream.of(OperatorAction.values()));
     }
 
-    static Route at(String path) {
+    static ConsoleRoute at(String path) {
         return all().filter(route -> route.path().equals(path))
                 .findAny()
                 .orElseThrow(() -> new HttpError(404, "The console has no such page."));

@@ -24,7 +24,7 @@ import org.eeoutbox.operations.EventState;
  * @param named whether the error in the event's own row is this consumer's
  * @param stackTraces by row
  */
-record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTenant, Map<UUID, String> stackTraces) {
+record ConsumerEvidence(String name, EventFacts event, boolean named, boolean ofTenant, Map<UUID, String> stackTraces) {
 
     /** The event's rows on the consumer's own channel, and the operations there, newest first. */
     record Traces(List<LinkedRow> rows, List<AuditRecord> actions) {
@@ -154,7 +154,7 @@ record ConsumerFacts(String name, EventFacts event, boolean named, boolean ofTen
             return new Conclusion(
                     State.PROCESSED,
                     "Its effect is committed."
-                            + undelivered.map(ConsumerFacts::duplicate).orElse(""),
+                            + undelivered.map(ConsumerEvidence::duplicate).orElse(""),
                     Optional.of(processed.at()),
                     undelivered);
         }

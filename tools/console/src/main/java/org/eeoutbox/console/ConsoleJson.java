@@ -17,13 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads and writes JSON with the server's JSON-P. */
-final class JsonText {
+final class ConsoleJson {
 
     private static final JsonProvider JSON = JsonProvider.provider();
     private static final int MAX_DEPTH = 500;
     private static final int MAX_NUMBER_LENGTH = 1_000;
 
-    private JsonText() {}
+    private ConsoleJson() {}
 
     static JsonObject object(String subject, String text) {
         validate(subject, text);

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.spi.broker.SendBatch;
 
 /** The records of one message, all for one topic. Reports only the first outcome of each. Thread-safe. */
-final class Submission {
+final class SubmittedRecords {
 
     private static final int PENDING = 0;
     private static final int ACKED = 1;
@@ -24,7 +24,7 @@ final class Submission {
     private final long startNanos = System.nanoTime();
 
     @SuppressWarnings("unchecked") // The binding has created them.
-    Submission(SendBatch batch) {
+    SubmittedRecords(SendBatch batch) {
         this.batch = batch;
         this.records = (List<ProducerRecord<String, byte[]>>) batch.messages();
         this.outcomes = new AtomicIntegerArray(records.size());

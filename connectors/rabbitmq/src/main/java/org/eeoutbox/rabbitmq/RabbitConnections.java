@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one channel, and creates their threads. Thread-safe. */
-final class Connections implements ThreadFactory {
+final class RabbitConnections implements ThreadFactory {
 
     private static final int HEARTBEAT_SECONDS = 15;
 
@@ -22,20 +22,20 @@ final class Connections implements ThreadFactory {
     private static final int MAX_BODY_BYTES = 512 * 1024 * 1024;
 
     private final String channel;
-    private final Endpoint endpoint;
+    private final RabbitEndpoint endpoint;
     private final @Nullable SSLContext tls;
     private final int timeoutMillis;
     private final ClassLoader application = Thread.currentThread().getContextClassLoader();
 
-    Connections(Attributes attributes) {
+    RabbitConnections(RabbitAttributes attributes) {
         channel = attributes.channel();
-        endpoint = Endpoint.of(attributes);
+        endpoint = RabbitEndpoint.of(attributes);
         tls = endpoint.tls() ? Tls.context(attributes) : null;
         timeoutMillis = (int)
                 attributes.timeout("connect-timeout", Duration.ofSeconds(10)).toMillis();
     }
 
-    Endpoint endpoint() {
+    RabbitEndpoint endpoint() {
         return endpoint;
     }
 

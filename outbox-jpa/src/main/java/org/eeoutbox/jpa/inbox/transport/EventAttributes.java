@@ -13,7 +13,7 @@ import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the attributes of a CloudEvent in whatever carries them, with the reader of the carrier's transport. */
-public final class Attributes {
+public final class EventAttributes {
 
     static final KafkaReader KAFKA = new KafkaReader();
     public static final List<HeaderReader> TRANSPORTS =
@@ -21,7 +21,7 @@ public final class Attributes {
     private static final HeaderReader GENERIC = new GenericReader();
     private static final Map<Class<?>, Optional<HeaderReader>> BY_TYPE = new ConcurrentHashMap<>();
 
-    private Attributes() {}
+    private EventAttributes() {}
 
     /** Whether instances of a class can carry CloudEvents attributes. */
     public static boolean areIn(Class<?> type) {

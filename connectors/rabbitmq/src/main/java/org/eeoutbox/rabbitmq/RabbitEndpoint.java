@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where to connect, and as whom. Single attributes override the parts of {@code uri}. */
-record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String username, String password) {
+record RabbitEndpoint(List<Address> addresses, boolean tls, String virtualHost, String username, String password) {
 
     /** {@code java.net.URI} rejects host lists and underscores, and its exceptions quote the password. */
     private static final Pattern AMQP_URI = Pattern.compile("(?i)amqp(?<tls>s)?://(?!.*amqps?://)"
@@ -22,7 +22,7 @@ record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?");
 
-    static Endpoint of(Attributes attributes) {
+    static RabbitEndpoint of(RabbitAttributes attributes) {
         Matcher uri = AMQP_URI.matcher(attributes.text("uri").orElse("amqp://localhost"));
         attributes.check(
                 "uri",
@@ -31,7 +31,7 @@ record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String
         boolean impliesTls = uri.group("tls") != null || Tls.hasStores(attributes);
         boolean tls = attributes.flag("ssl", impliesTls);
         attributes.check("ssl", tls || !impliesTls, "'true' with an amqps URI, a trust store or a key store");
-        return new Endpoint(
+        return new RabbitEndpoint(
                 parseAddresses(attributes, uri.group("hosts"), tls),
                 tls,
                 attributes.name("virtual-host", decode(attributes, uri.group("vhost"), "/")),
@@ -39,7 +39,7 @@ record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String
                 attributes.secret("password").orElse(decode(attributes, uri.group("password"), "guest")));
     }
 
-    private static List<Address> parseAddresses(Attributes attributes, String ofUri, boolean tls) {
+    private static List<Address> parseAddresses(RabbitAttributes attributes, String ofUri, boolean tls) {
         Optional<String> source = Stream.of("addresses", "host")
                 .filter(each -> attributes.text(each).isPresent())
                 .findFirst();
@@ -57,7 +57,7 @@ record Endpoint(List<Address> addresses, boolean tls, String virtualHost, String
         return List.copyOf(addresses);
     }
 
-    private static String decode(Attributes attributes, @Nullable String part, String fallback) {
+    private static String decode(RabbitAttributes attributes, @Nullable String part, String fallback) {
         try {
             return part == null ? fallback : URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
         } catch (IllegalArgumentException e) {

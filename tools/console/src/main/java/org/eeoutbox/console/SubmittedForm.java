@@ -18,7 +18,7 @@ import org.eeoutbox.operations.Page;
  *
  * @param shownAt by the database's clock
  */
-record Submission(Action action, Parameters in, Instant shownAt) {
+record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
 
     static final String FIELD = "shownAt";
 
@@ -30,7 +30,7 @@ record Submission(Action action, Parameters in, Instant shownAt) {
         if (in.flag("dryRun") || action.isRepeatable()) {
             return Optional.empty();
         }
-        if (action == Action.REPROCESS) {
+        if (action == OperatorAction.REPROCESS) {
             return inspection.reprocessings(in.id(), in.required("consumer"), shownAt).stream()
                     .filter(this::hasReason)
                     .findFirst();
@@ -53,11 +53,11 @@ record Submission(Action action, Parameters in, Instant shownAt) {
 
     private boolean hasReason(AuditEntry entry) {
         return entry.reason().equals(in.required("reason"))
-                || (action == Action.ERASE && entry.reason().contains(ERASED));
+                || (action == OperatorAction.ERASE && entry.reason().contains(ERASED));
     }
 
     private boolean hasTarget(AuditEntry entry) {
-        if (action == Action.PAUSE_CONSUMER || action == Action.RESUME_CONSUMER) {
+        if (action == OperatorAction.PAUSE_CONSUMER || action == OperatorAction.RESUME_CONSUMER) {
             return entry.channel()
                     .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
         }
@@ -65,7 +65,7 @@ record Submission(Action action, Parameters in, Instant shownAt) {
             return entry.eventId().equals(Optional.of(in.id()));
         }
         Optional<String> aggregateId =
-                entry.aggregate().map(AggregateKey::id).filter(id -> action != Action.ERASE || !id.startsWith(ERASED));
+                entry.aggregate().map(AggregateKey::id).filter(id -> action != OperatorAction.ERASE || !id.startsWith(ERASED));
         return agree(in.optional("channel"), entry.channel().map(this::asFiltered))
                 && agree(in.optional("aggregateType"), entry.aggregate().map(AggregateKey::type))
                 && agree(in.optional("aggregateId").map(this::stored), aggregateId);
@@ -73,7 +73,7 @@ record Submission(Action action, Parameters in, Instant shownAt) {
 
     /** A replay for a consumer is audited on the channel of its parked events. */
     private String asFiltered(String channel) {
-        boolean parked = action == Action.REPLAY
+        boolean parked = action == OperatorAction.REPLAY
                 && in.optional("consumer").isPresent()
                 && ParkingChannel.holds(channel, in.optional("channel"), in.optional("consumer"));
         return parked ? in.optional("channel").orElse(channel) : channel;

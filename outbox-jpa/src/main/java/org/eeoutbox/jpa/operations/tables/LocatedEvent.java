@@ -6,7 +6,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.spi.ShardId;
 
 /** An event or a parked copy, with the shard and position of its row. */
-public record EventRow(EventInfo info, int shard, long position) {
+public record LocatedEvent(EventInfo info, int shard, long position) {
 
     public UUID id() {
         return info.id();

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** A publication that awaits its confirm. The first outcome counts. Thread-safe. */
-final class Send {
+final class RabbitSend {
 
     final Publication publication;
     final CompletableFuture<Void> result = new CompletableFuture<>();
@@ -13,7 +13,7 @@ final class Send {
     /** It was one of several in flight when the broker closed the channel because of one. */
     volatile boolean suspect;
 
-    Send(Publication publication) {
+    RabbitSend(Publication publication) {
         this.publication = publication;
     }
 
