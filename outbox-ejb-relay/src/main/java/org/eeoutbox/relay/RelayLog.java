@@ -28,7 +28,8 @@ public enum RelayLog implements LogMessage {
             260,
             Level.INFO,
             "No metrics are exported. To export them, enable MicroProfile Metrics, Micrometer, or MicroProfile "
-                    + "Telemetry 2 with 'otel.sdk.disabled=false' and an exporter for metrics."),
+                    + "Telemetry 2 with 'otel.sdk.disabled=false' and an exporter for metrics."
+                    + " On Quarkus, add quarkus-micrometer-registry-prometheus."),
     /** Something outside the outbox publishes. */
     EXTERNAL(
             206,
@@ -47,6 +48,7 @@ public enum RelayLog implements LogMessage {
             Level.WARNING,
             "'outbox.relay.backlog-share' has no effect, since %s. To limit the drain of a backlog otherwise, set"
                     + " 'outbox.channel.<name>.max-rate'."),
+    RELEASE(225, Level.INFO, "This is EE Outbox %s."),
     NO_STARTUP(
             209,
             Level.WARNING,

@@ -62,7 +62,8 @@ final class IsolationApplication {
                 .withResource("META-INF/microprofile-config.properties", SETTINGS + moreSettings)
                 .withLibrariesOf(checkout.resolve(OrdinaryApplication.STARTER), jar -> true)
                 .withLibrariesOf(
-                        checkout.resolve(WITH_KAFKA), jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j-api)-.*"));
+                        checkout.resolve(WITH_KAFKA),
+                        jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j-api)-.*"));
     }
 
     Database database() {

@@ -20,7 +20,8 @@ final class KafkaQuickstart {
 
     private static final String OWN = "outbox-starter-local and outbox-kafka";
     private static final String SMALLRYE = "outbox-starter-payara";
-    private static final String KAFKA_JARS = "(outbox-kafka|outbox-connector-support|kafka-clients|zstd-jni|lz4-java|snappy-java|slf4j)-.*";
+    private static final String KAFKA_JARS =
+            "(outbox-kafka|outbox-connector-support|kafka-clients|zstd-jni|lz4-java|snappy-java|slf4j)-.*";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Lab lab;

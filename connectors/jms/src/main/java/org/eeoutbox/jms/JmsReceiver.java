@@ -13,10 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
-import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.support.BrokerReceiver;
+import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
 

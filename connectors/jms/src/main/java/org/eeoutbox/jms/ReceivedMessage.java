@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.support.HeaderValues;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.support.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of a JMS message that other threads can read. */

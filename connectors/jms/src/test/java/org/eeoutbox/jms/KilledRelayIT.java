@@ -102,7 +102,8 @@ class KilledRelayIT {
                 .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>")
                 .replace("drop-and-create", "create");
         War war = War.copy(ServerContract.QUICKSTART, directory)
-                .withLibrary(Classpath.jar(JmsConnector.class.getName())).withLibrary(Classpath.connectorSupport())
+                .withLibrary(Classpath.jar(JmsConnector.class.getName()))
+                .withLibrary(Classpath.connectorSupport())
                 .withResource("META-INF/persistence.xml", unit)
                 .withResource("META-INF/microprofile-config.properties", CONFIG.replace("@url@", broker.url()));
         for (String jar : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

@@ -97,7 +97,8 @@ class PooledFactoryIT {
         return War.create(directory.resolve(name + ".war"))
                 .withLibrariesOf(
                         ServerContract.QUICKSTART, jar -> jar.matches("(outbox-(api|jpa|ejb-relay)|uuid-creator)-.*"))
-                .withLibrary(Classpath.jar(JmsConnector.class.getName())).withLibrary(Classpath.connectorSupport())
+                .withLibrary(Classpath.jar(JmsConnector.class.getName()))
+                .withLibrary(Classpath.connectorSupport())
                 .withResource("META-INF/microprofile-config.properties", configuration)
                 .withResource("META-INF/persistence.xml", unit)
                 .withClass(Driver.class)

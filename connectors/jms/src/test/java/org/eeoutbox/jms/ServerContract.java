@@ -64,7 +64,8 @@ abstract class ServerContract {
                 .withLibrariesOf(
                         hasReactiveMessaging() ? QUICKSTART : LOCAL_STARTER,
                         jar -> !hasReactiveMessaging() || needsLibrary(jar))
-                .withLibrary(Classpath.jar(JmsConnector.class.getName())).withLibrary(Classpath.connectorSupport())
+                .withLibrary(Classpath.jar(JmsConnector.class.getName()))
+                .withLibrary(Classpath.connectorSupport())
                 .withResource(
                         "META-INF/microprofile-config.properties",
                         Files.readString(RESOURCES.resolve("microprofile-config.properties")))

@@ -112,7 +112,8 @@ final class OrderedProducer {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the outcome.
-    private void append(SubmittedRecords submission, int index, ProducerRecord<String, byte[]> record, boolean hasSuccessor) {
+    private void append(
+            SubmittedRecords submission, int index, ProducerRecord<String, byte[]> record, boolean hasSuccessor) {
         try {
             client.send(record, (metadata, failure) -> {
                 if (failure == null) {

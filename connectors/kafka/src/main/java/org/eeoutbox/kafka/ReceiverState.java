@@ -21,11 +21,11 @@ import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.eeoutbox.internal.connector.IncomingStatus;
-import org.eeoutbox.internal.support.BrokerReceiver.Failure;
-import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.support.BrokerReceiver.Failure;
+import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.AggregateGate;
-import org.eeoutbox.internal.support.ReceiveLoop;
-import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.support.BrokerReceiver;
+import org.eeoutbox.internal.support.ReceiveLoop;
 import org.jspecify.annotations.Nullable;
 
 /** Receives from one queue. The broker pushes its messages, and each ack goes back at once. Thread-safe. */
@@ -39,7 +39,11 @@ final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
 
     /** A validated incoming channel. */
     record Source(
-            String channel, RabbitConnections connections, Topology.BoundQueue queue, int prefetch, boolean holdsSuccessors) {
+            String channel,
+            RabbitConnections connections,
+            Topology.BoundQueue queue,
+            int prefetch,
+            boolean holdsSuccessors) {
 
         static Source of(RabbitAttributes attributes) {
             String strategy =

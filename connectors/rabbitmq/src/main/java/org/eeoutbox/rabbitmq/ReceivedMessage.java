@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.support.HeaderValues;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.support.HeaderValues;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery. It unwraps to its {@link EventMetadata}, since the specification's message has no headers. */

@@ -91,7 +91,9 @@ interface Topology {
                     "a list of keys of at most " + RabbitAttributes.MAX_NAME_BYTES + " bytes each");
             String name = attributes.name("queue.name", attributes.channel());
             attributes.check(
-                    "queue.name", !rejects || RabbitAttributes.isShort(name + DEAD), "short enough for the suffix " + DEAD);
+                    "queue.name",
+                    !rejects || RabbitAttributes.isShort(name + DEAD),
+                    "short enough for the suffix " + DEAD);
             return new BoundQueue(name, exchange, keys, create, rejects);
         }
 

@@ -29,7 +29,11 @@ class ConfigurationTest {
             String attributes, String hosts, boolean tls, String virtualHost, String user, String password) {
         assertThat(RabbitEndpoint.of(RabbitAttributes.of(wiring.config("orders", attributes.split(";", -1)))))
                 .hasToString("RabbitMQ at " + hosts)
-                .extracting(RabbitEndpoint::tls, RabbitEndpoint::virtualHost, RabbitEndpoint::username, RabbitEndpoint::password)
+                .extracting(
+                        RabbitEndpoint::tls,
+                        RabbitEndpoint::virtualHost,
+                        RabbitEndpoint::username,
+                        RabbitEndpoint::password)
                 .containsExactly(tls, virtualHost, user, password);
     }
 

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.relay.StoreStatus;
+import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.health.NodeStatus;
@@ -33,6 +35,7 @@ public class RunningNode implements RelayStatus {
 
     /** Takes the node that the host has started. */
     public synchronized void set(Node started) {
+        RelayLog.RELEASE.log(Release.name());
         wal.ifPresent(started::walChanged);
         node = Optional.of(started);
         if (applicationStarted) {

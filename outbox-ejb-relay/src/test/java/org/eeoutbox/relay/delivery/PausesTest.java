@@ -21,8 +21,8 @@ class PausesTest {
 
     private final List<Integer> reads = new ArrayList<>();
     private final List<Integer> reports = new ArrayList<>();
-    private final Pauses pauses =
-            new Pauses(List.of(), new StoreHandle("default", this::parking, () -> !this.down, () -> true), waiting -> {});
+    private final Pauses pauses = new Pauses(
+            List.of(), new StoreHandle("default", this::parking, () -> !this.down, () -> true), waiting -> {});
     private Optional<Set<String>> paused = Optional.of(Set.of());
     private boolean down;
     private boolean readOnly;

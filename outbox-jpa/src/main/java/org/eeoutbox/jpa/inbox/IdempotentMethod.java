@@ -23,8 +23,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
-import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 
 /** A method with {@link Idempotent}, checked: where its event's id comes from, and what it may return. Immutable. */
 final class IdempotentMethod {

@@ -22,8 +22,8 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.jpa.inbox.batch.InboxBatch;
-import org.eeoutbox.jpa.inbox.tenant.TenantRecipient;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
+import org.eeoutbox.jpa.inbox.tenant.TenantRecipient;
 import org.eeoutbox.jpa.inbox.transaction.AbortedTransactionException;
 import org.eeoutbox.jpa.inbox.transaction.AfterCommit;
 import org.eeoutbox.jpa.inbox.transaction.CallsWithoutInbox;
@@ -168,8 +168,8 @@ public class TransactionalInbox implements Inbox {
         TenantRecipient recipient = TenantRecipient.current(stores, consumer).of(metadata);
         return recipient
                 .position(event)
-                .map(position -> ownTransaction.call(
-                        () -> table(recipient, consumer, scope, InboxBatch.current()).last(position)))
+                .map(position -> ownTransaction.call(() ->
+                        table(recipient, consumer, scope, InboxBatch.current()).last(position)))
                 .orElse(OptionalLong.empty());
     }
 

@@ -27,8 +27,8 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.junit.jupiter.api.Test;
 
 /** The same event in what each connector hands over. */

@@ -26,8 +26,8 @@ class InboxConfigurationTest {
                 .withDefaultValues(values)
                 .build();
         IdempotentMethod method = IdempotentMethod.of(ConsumerSignature.of(
-                IncomingChannelTest.Consumers.class,
-                Arrays.stream(IncomingChannelTest.Consumers.class.getMethods())
+                EventIdCheckTest.Consumers.class,
+                Arrays.stream(EventIdCheckTest.Consumers.class.getMethods())
                         .filter(each -> each.getName().equals(name))
                         .findFirst()
                         .orElseThrow()));

@@ -22,8 +22,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.RelayedEvent;
-import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
+import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.junit.jupiter.api.Test;
 
 /** The arguments that the inbox passes to a method that a connector calls. */
@@ -159,7 +159,11 @@ class InboxMessageTest {
                 Map.of("id", "7", "source", "/shop", "subject", "o", "sequence", "3", "previoussequence", "2"),
                 Map.of());
 
-        assertThat(EventAttributes.read(event).orElseThrow().position().orElseThrow().previousSequence())
+        assertThat(EventAttributes.read(event)
+                        .orElseThrow()
+                        .position()
+                        .orElseThrow()
+                        .previousSequence())
                 .hasValue(2);
         assertThat(EventAttributes.read(new RelayedEvent(event))
                         .orElseThrow()

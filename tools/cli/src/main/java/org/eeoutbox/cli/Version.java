@@ -1,21 +1,15 @@
 package org.eeoutbox.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
-import java.io.IOException;
-import java.io.InputStream;
+import org.eeoutbox.internal.log.Release;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.IVersionProvider;
 
-/** The artifact's version. It is in a resource, because {@code bin/outboxctl} runs from classes, which have no manifest. */
+/** What {@code --version} prints. */
 @NullMarked
 final class Version implements IVersionProvider {
 
     @Override
-    public String[] getVersion() throws IOException {
-        try (InputStream in = requireNonNull(Version.class.getResourceAsStream("version.txt"), "version.txt")) {
-            return new String[] {"outboxctl " + new String(in.readAllBytes(), UTF_8).strip()};
-        }
+    public String[] getVersion() {
+        return new String[] {"outboxctl " + Release.name()};
     }
 }

@@ -70,7 +70,8 @@ record Edit(EventContent before, EventContent after, boolean parked) {
         String headers = after.headers().orElseThrow();
         if (!headers.equals(before.headers().orElse("{}"))) {
             Map<String, String> parsed = new TreeMap<>();
-            ConsoleJson.object("'headers'", headers).forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
+            ConsoleJson.object("'headers'", headers)
+                    .forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
             storedMetadata().forEach(name -> parsed.putIfAbsent(name, ""));
             boolean samePayload =
                     Arrays.equals(before.payload().orElse(null), after.payload().orElse(null));

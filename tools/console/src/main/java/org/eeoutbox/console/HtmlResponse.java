@@ -3,10 +3,13 @@ package org.eeoutbox.console;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.log.Release;
 import org.jspecify.annotations.Nullable;
 
 /** One page and its model. It can be sent in parts, which shows progress without scripts or server-side state. */
 final class HtmlResponse {
+
+    private static final String RELEASE = Release.name();
 
     private final Exchange exchange;
     private final String base;
@@ -16,6 +19,7 @@ final class HtmlResponse {
         this.exchange = exchange;
         this.base = exchange.request.getServletContext().getContextPath() + exchange.request.getServletPath();
         put("base", base);
+        put("release", RELEASE);
         put("user", exchange.user().orElse(null));
         put("mayRead", exchange.mayRead());
         put("operator", exchange.isOperator());

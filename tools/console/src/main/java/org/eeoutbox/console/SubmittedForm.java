@@ -64,8 +64,9 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
         if (action.parameters().contains("id")) {
             return entry.eventId().equals(Optional.of(in.id()));
         }
-        Optional<String> aggregateId =
-                entry.aggregate().map(AggregateKey::id).filter(id -> action != OperatorAction.ERASE || !id.startsWith(ERASED));
+        Optional<String> aggregateId = entry.aggregate()
+                .map(AggregateKey::id)
+                .filter(id -> action != OperatorAction.ERASE || !id.startsWith(ERASED));
         return agree(in.optional("channel"), entry.channel().map(this::asFiltered))
                 && agree(in.optional("aggregateType"), entry.aggregate().map(AggregateKey::type))
                 && agree(in.optional("aggregateId").map(this::stored), aggregateId);

@@ -52,13 +52,17 @@ abstract class EmbeddedConsole {
                 .forEach(name -> values.put(name, Tables.MARKUP));
         values.put(
                 "id",
-                (route == OperatorAction.ERASE_EVENT || route == OperatorAction.REPROCESS ? Tables.PUBLISHED : Tables.POISON)
+                (route == OperatorAction.ERASE_EVENT || route == OperatorAction.REPROCESS
+                                ? Tables.PUBLISHED
+                                : Tables.POISON)
                         .toString());
         values.put("ids", Tables.POISON.toString());
         values.put("from", "2020-01-01");
         values.put("payload", ConsoleJson.write(List.of(Tables.MARKUP)));
         values.put("includeUnpublished", "true");
-        if (route != OperatorAction.REPROCESS && route != OperatorAction.PAUSE_CONSUMER && route != OperatorAction.RESUME_CONSUMER) {
+        if (route != OperatorAction.REPROCESS
+                && route != OperatorAction.PAUSE_CONSUMER
+                && route != OperatorAction.RESUME_CONSUMER) {
             values.remove("consumer");
         }
         values.keySet().retainAll(route.parameters());

@@ -25,7 +25,8 @@ class JmsReceivingIT extends ReceivingContract {
 
     @Override
     Path war(Path directory) throws IOException {
-        List<Path> jars = Stream.concat(jars(CLIENT), Stream.of(Classpath.jar("org.eeoutbox.jms.JmsLog"), Classpath.connectorSupport()))
+        List<Path> jars = Stream.concat(
+                        jars(CLIENT), Stream.of(Classpath.jar("org.eeoutbox.jms.JmsLog"), Classpath.connectorSupport()))
                 .toList();
         return ShopWar.receiving(
                 directory,

@@ -27,7 +27,8 @@ class OpenApiTest extends EmbeddedConsole {
     @Test
     void listsExactlyTheRoutes() {
         assertThat(at("/paths"))
-                .containsOnlyKeys(ConsoleRoute.all().map(route -> "/" + route.path()).toList());
+                .containsOnlyKeys(
+                        ConsoleRoute.all().map(route -> "/" + route.path()).toList());
     }
 
     @ParameterizedTest
@@ -51,7 +52,8 @@ class OpenApiTest extends EmbeddedConsole {
                 action == OperatorAction.REVEAL ? valid(action) : valid(action).with("dryRun", "true");
         Reply reply = OPERATOR.api(action.path(), body.values());
         assertResponse(operation + "/responses/" + reply.status(), reply);
-        assertThat(reply.body().lines()).allMatch(line -> action == OperatorAction.REVEAL || line.contains("\"dryRun\":true"));
+        assertThat(reply.body().lines())
+                .allMatch(line -> action == OperatorAction.REVEAL || line.contains("\"dryRun\":true"));
         assertThat(reply.json().getString("explanation", "Dry run")).startsWith("Dry run");
         assertThat(TABLES.audited()).isSubsetOf("reveal");
     }

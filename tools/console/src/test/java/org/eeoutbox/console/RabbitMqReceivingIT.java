@@ -25,8 +25,10 @@ class RabbitMqReceivingIT extends ReceivingContract {
 
     @Override
     Path war(Path directory) throws IOException {
-        List<Path> jars =
-                List.of(Classpath.jar("org.eeoutbox.rabbitmq.RabbitLog"), Classpath.connectorSupport(), Classpath.jar(Connection.class.getName()));
+        List<Path> jars = List.of(
+                Classpath.jar("org.eeoutbox.rabbitmq.RabbitLog"),
+                Classpath.connectorSupport(),
+                Classpath.jar(Connection.class.getName()));
         return ShopWar.receiving(
                 directory, ".*", jars, channels("outbox-rabbitmq") + """
                 outbox.health.channels=readiness

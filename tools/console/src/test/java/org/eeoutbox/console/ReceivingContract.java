@@ -208,7 +208,8 @@ abstract class ReceivingContract {
     }
 
     String health(String channel) {
-        JsonObject health = ConsoleJson.object("Health", anonymous.get("/health").body());
+        JsonObject health =
+                ConsoleJson.object("Health", anonymous.get("/health").body());
         return find(health, "checks", "name", "outbox-channels")
                 .getJsonObject("data")
                 .getString("incoming " + channel);

@@ -40,7 +40,9 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
 
-        assertThat(ConsoleJson.object("lags", points).getJsonArray(Tables.MARKUP).getValuesAs(JsonObject.class))
+        assertThat(ConsoleJson.object("lags", points)
+                        .getJsonArray(Tables.MARKUP)
+                        .getValuesAs(JsonObject.class))
                 .map(point -> point.containsKey("lag") ? point.getInt("lag") + " s" : "gap")
                 .containsExactly("7 s", "gap");
     }

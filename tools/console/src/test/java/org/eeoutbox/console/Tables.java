@@ -83,7 +83,9 @@ final class Tables {
     void park(String channel, String originalId) {
         ConsoleRoute.names("waiting quarantine published blocked channel shard")
                 .forEach(table -> sql("UPDATE outbox_" + table + " SET channel = ?", channel));
-        sql("UPDATE outbox_quarantine SET headers = ?", ConsoleJson.write(Map.of("ce.id", originalId, "ce.type", "paid")));
+        sql(
+                "UPDATE outbox_quarantine SET headers = ?",
+                ConsoleJson.write(Map.of("ce.id", originalId, "ce.type", "paid")));
     }
 
     /** Gives the blocked aggregate to a tenant. */

@@ -97,8 +97,8 @@ class TenantPagesTest extends EmbeddedConsole {
     @Test
     void rowsWithoutATenantCanBeErasedAlone() {
         SHARED.quarantineUnordered(1);
-        Reply preview =
-                CLIENT.submit(CLIENT.get(url(OperatorAction.ERASE)), Map.of("reason", "r", "includeUnpublished", "true"));
+        Reply preview = CLIENT.submit(
+                CLIENT.get(url(OperatorAction.ERASE)), Map.of("reason", "r", "includeUnpublished", "true"));
         assertThat(preview.html().select("form[method=post] button").text()).isEqualTo("Erase only these rows");
 
         assertThat(CLIENT.submit(preview, Map.of()).text()).contains("which is kept: 'small'");
@@ -133,12 +133,16 @@ class TenantPagesTest extends EmbeddedConsole {
         for (String store : new String[] {"other", ""}) {
             assertThat(CLIENT.api(
                                     "pause",
-                                    valid(OperatorAction.PAUSE).with("store", store).values())
+                                    valid(OperatorAction.PAUSE)
+                                            .with("store", store)
+                                            .values())
                             .status())
                     .isEqualTo(400);
             assertThat(CLIENT.api(
                                     "erase",
-                                    valid(OperatorAction.ERASE).with("tenant", store).values())
+                                    valid(OperatorAction.ERASE)
+                                            .with("tenant", store)
+                                            .values())
                             .status())
                     .isEqualTo(400);
         }

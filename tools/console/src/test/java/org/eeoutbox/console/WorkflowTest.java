@@ -82,7 +82,9 @@ class WorkflowTest extends EmbeddedConsole {
         TABLES.sql("UPDATE outbox_quarantine SET content_type = ?", AesGcmProtector.CONTENT_TYPE);
         Reply refused = OPERATOR.api(
                 "repair",
-                valid(OperatorAction.REPAIR).with("contentType", "application/json").values());
+                valid(OperatorAction.REPAIR)
+                        .with("contentType", "application/json")
+                        .values());
         assertThat(refused.json().getString("detail")).contains("encrypted", "outboxctl");
 
         TABLES.sql("UPDATE outbox_quarantine SET content_type = 'application/octet-stream'");

@@ -1,8 +1,5 @@
 package org.eeoutbox.internal.support;
 
-import org.eeoutbox.internal.connector.Assignment;
-import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.connector.StatusReporter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -12,6 +9,9 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,8 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
      * @param onError the subscriber's method for an invalid request
      * @param status from {@link IncomingChannels#register}
      */
-    public ReceiveLoop(BrokerReceiver<M> receiver, Consumer<M> onNext, Consumer<Throwable> onError, StatusReporter status) {
+    public ReceiveLoop(
+            BrokerReceiver<M> receiver, Consumer<M> onNext, Consumer<Throwable> onError, StatusReporter status) {
         this.receiver = receiver;
         this.onError = onError;
         this.status = status;

@@ -107,13 +107,15 @@ class ReleasedWarIT {
             // Its poms know no starter, and so get nothing that only the starter adds.
             case "b4be424" ->
                 war.withLibrariesOf(
-                        GettingStarted.WAR, jar -> !jar.matches("(outbox-starter|outbox-kafka|outbox-connector-support|opentelemetry).*"));
+                        GettingStarted.WAR,
+                        jar -> !jar.matches("(outbox-starter|outbox-kafka|outbox-connector-support|opentelemetry).*"));
             case "b98b54c4" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
             default ->
                 war.withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
                         .withLibrariesOf(
                                 GettingStarted.WAR,
-                                jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
+                                jar -> jar.matches(
+                                        "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
         }
         return PayaraMicro.builder()
                 .quickStart()

@@ -218,7 +218,9 @@ public final class TestWar {
         if (!connector.equals("outbox-kafka")) {
             throw new IllegalStateException(KAFKA + " takes outbox-kafka or server, not '" + connector + "'");
         }
-        archive.addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
+        archive.addAsLibraries(
+                Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(),
+                Classpath.connectorSupport().toFile());
         String prefix = "mp.messaging.outgoing." + channel + ".";
         return config(prefix + "connector", connector)
                 .config(prefix + "topic", topic)

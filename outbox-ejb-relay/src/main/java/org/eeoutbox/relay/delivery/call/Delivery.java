@@ -8,9 +8,9 @@ import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 

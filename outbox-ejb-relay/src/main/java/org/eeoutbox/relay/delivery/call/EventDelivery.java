@@ -17,10 +17,10 @@ import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantState;
 import org.eeoutbox.relay.delivery.rules.Action;
-import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 

@@ -25,9 +25,9 @@ import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Action;
-import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
@@ -149,7 +149,8 @@ public final class Recipient {
             return late.get();
         }
         CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
-        CallVerdict verdict = refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
+        CallVerdict verdict =
+                refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
         boolean waits = verdict == CallVerdict.NotCalled.DEFERRED || verdict == CallVerdict.NotCalled.OUTAGE_SUSPECTED;
         if (waits && judge.isStopping()) {
             return CallVerdict.ABANDONED;

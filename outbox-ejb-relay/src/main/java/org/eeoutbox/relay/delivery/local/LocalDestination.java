@@ -62,7 +62,8 @@ public final class LocalDestination implements Destination {
     private final LogLimiter limiter;
 
     /** The gate is that of the scheduler. */
-    public LocalDestination(String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, StoreHandle store) {
+    public LocalDestination(
+            String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, StoreHandle store) {
         this(
                 new Shared(
                         channel,

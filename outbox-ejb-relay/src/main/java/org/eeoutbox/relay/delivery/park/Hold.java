@@ -141,7 +141,9 @@ public final class Hold {
             return Optional.empty();
         }
         return Optional.of(
-                state == Parking.State.DRAINING ? CallVerdict.NotCalled.QUEUE_DRAINS : CallVerdict.NotCalled.QUEUE_IS_BLOCKED);
+                state == Parking.State.DRAINING
+                        ? CallVerdict.NotCalled.QUEUE_DRAINS
+                        : CallVerdict.NotCalled.QUEUE_IS_BLOCKED);
     }
 
     private static boolean arrivedBefore(EventOrder event, List<EventOrder> copies) {

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param fallback where its predecessors were parked while their tenant was missing or unknown
  */
 public record Route(
-        Routes.Owned owned, TenantScope scope, TenantState state, StoreHandle store, StoreHandle parksIn, StoreHandle fallback) {
+        Routes.Owned owned,
+        TenantScope scope,
+        TenantState state,
+        StoreHandle store,
+        StoreHandle parksIn,
+        StoreHandle fallback) {
 
     /** The parked copies of one aggregate in one store. */
     public record Queue(StoreHandle store, Aggregate aggregate) {}

@@ -28,8 +28,8 @@ import org.eeoutbox.relay.delivery.TestCalls;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
@@ -171,7 +171,9 @@ class SubscriberFailuresTest {
     void waitingCostsNoAttempt() {
         AtomicInteger runs = new AtomicInteger();
 
-        deliver(OnFailure.NACK, watch -> runs.incrementAndGet() < 4 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE);
+        deliver(
+                OnFailure.NACK,
+                watch -> runs.incrementAndGet() < 4 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE);
 
         until(() -> !steps.isEmpty());
         assertThat(steps).containsExactly("ack");

@@ -97,7 +97,8 @@ public final class Carriers {
     }
 
     private static Optional<ReceivedEvent> first(Stream<?> carriers) {
-        return carriers.flatMap(carrier -> EventAttributes.read(carrier).stream()).findFirst();
+        return carriers.flatMap(carrier -> EventAttributes.read(carrier).stream())
+                .findFirst();
     }
 
     /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */

@@ -19,8 +19,8 @@ public interface HeaderReader {
     default Map<String, String> headers(Object carrier) {
         Map<String, String> headers = new TreeMap<>();
         names(carrier)
-                .forEach(name ->
-                        headers.compute(String.valueOf(name), (key, none) -> EventAttributes.text(header(carrier, key))));
+                .forEach(name -> headers.compute(
+                        String.valueOf(name), (key, none) -> EventAttributes.text(header(carrier, key))));
         return headers;
     }
 

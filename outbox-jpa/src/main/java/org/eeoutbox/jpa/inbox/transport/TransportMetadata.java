@@ -77,10 +77,9 @@ public final class TransportMetadata implements BrokerRecord {
         Map<String, String> attributes = new TreeMap<>(whole.metadata().attributes());
         attributes.remove("id");
         carriers.stream()
-                .flatMap(
-                        carrier -> EventAttributes.transport(carrier.getClass())
-                                .map(reader -> EventAttributes.text(reader.contentType(carrier)))
-                                .stream())
+                .flatMap(carrier -> EventAttributes.transport(carrier.getClass())
+                        .map(reader -> EventAttributes.text(reader.contentType(carrier)))
+                        .stream())
                 .findFirst()
                 .ifPresent(type -> attributes.put("datacontenttype", type));
         return new Envelope(withAttributes(carriers, attributes), whole.payload());
@@ -141,8 +140,8 @@ public final class TransportMetadata implements BrokerRecord {
     @Override
     public Optional<String> header(String name) {
         return carriers.stream()
-                .flatMap(carrier -> Stream.ofNullable(
-                        EventAttributes.text(EventAttributes.reader(carrier.getClass()).header(carrier, name))))
+                .flatMap(carrier -> Stream.ofNullable(EventAttributes.text(
+                        EventAttributes.reader(carrier.getClass()).header(carrier, name))))
                 .findFirst();
     }
 

@@ -79,7 +79,8 @@ public final class Replay {
     }
 
     /** The locks keep two replays of the same events apart. They lock no shard, since much history can take a while to read. */
-    private int copy(Session session, EventCriteria criteria, List<LocatedEvent> rows, Instant due) throws SQLException {
+    private int copy(Session session, EventCriteria criteria, List<LocatedEvent> rows, Instant due)
+            throws SQLException {
         Set<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));
         for (String channel : channels) {

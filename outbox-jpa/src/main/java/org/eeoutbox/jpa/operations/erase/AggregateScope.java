@@ -55,8 +55,8 @@ final class AggregateScope implements Scope {
         this.ownRows = count();
         this.namesakes =
                 steps.run(session -> Namesakes.find(session.sql(), id, amongTenants, keys, !ownRows.isEmpty()));
-        IdRedaction redaction =
-                new IdRedaction(id, !namesakes.tenants().isEmpty() || id.tenant().isPresent());
+        IdRedaction redaction = new IdRedaction(
+                id, !namesakes.tenants().isEmpty() || id.tenant().isPresent());
         this.mentions = new Mentions(
                 steps.operator(),
                 aggregate,

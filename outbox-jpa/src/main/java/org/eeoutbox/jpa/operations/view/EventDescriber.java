@@ -201,8 +201,8 @@ final class EventDescriber {
                     event.actions().stream()
                             .filter(action -> name.equals(parkedFor.get(action.channel())))
                             .toList());
-            ConsumerEvidence facts =
-                    new ConsumerEvidence(name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
+            ConsumerEvidence facts = new ConsumerEvidence(
+                    name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
             Optional<ConsumerView> reprocessing = event.requests().stream()
                     .filter(request -> !traces.only(request::equals).isEmpty())
                     .findFirst()

@@ -188,7 +188,8 @@ class PostgreSqlPartitionsIT {
                 text -> statements.apply(text.replace("CURRENT_TIMESTAMP", "CAST('" + now + "' AS timestamptz)"));
         try (Connection connection = relay.getConnection()) {
             connection.setAutoCommit(false);
-            new HistoryPartitions(new OneNode(new Sql(connection, new PostgreSqlDialect(), clock, 0)), TableNames.DEFAULT)
+            new HistoryPartitions(
+                            new OneNode(new Sql(connection, new PostgreSqlDialect(), clock, 0)), TableNames.DEFAULT)
                     .rotate(retention, Instant.EPOCH, (sql, table, until) -> {});
         }
     }

@@ -23,7 +23,8 @@ record ScopedEntityManager(EntityManagerFactory factory) {
         }
         try {
             // A query outlives this call, so its entity manager stays open until the factory closes.
-            return method.invoke(NarayanaServices.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
+            return method.invoke(
+                    NarayanaServices.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         }

@@ -57,7 +57,8 @@ record ParkingChannels(Config config) {
                         .anyMatch(each -> each.channel().equals(channelOf(key))))
                 .map(key -> "The channel '" + channelOf(key) + "' no longer parks failed events. Those that are parked"
                         + " would never be retried, and later events of their aggregates would overtake them. Set '"
-                        + ContractDestinations.profileOf(key) + "outbox.consumer." + channelOf(key) + ".on-failure=park', or"
+                        + ContractDestinations.profileOf(key) + "outbox.consumer." + channelOf(key)
+                        + ".on-failure=park', or"
                         + " wait until none is parked.")
                 .toList();
     }

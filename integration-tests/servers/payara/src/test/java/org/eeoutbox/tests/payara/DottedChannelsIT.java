@@ -53,7 +53,9 @@ class DottedChannelsIT {
                 .config("mp.messaging.outgoing.shop.refunds.security-protocol", "SSL")
                 .config("mp.messaging.incoming.shop.refunds-loopback.connector", "outbox-kafka")
                 .build()
-                .addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
+                .addAsLibraries(
+                        Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(),
+                        Classpath.connectorSupport().toFile());
     }
 
     @Test

@@ -49,9 +49,9 @@ class QuarkusExampleIT {
             assertBilled(dev, "20", "-20.00");
             assertThat(dev.logText())
                     .containsSubsequence("OUTBOX-200", "OUTBOX-201", "OUTBOX-200")
-                    
-// Hibernate drops and creates the tables at each reload, which OUTBOX-141 reports.
-.doesNotContainPattern("(WARN|ERROR).*OUTBOX-(?!141)");
+
+                    // Hibernate drops and creates the tables at each reload, which OUTBOX-141 reports.
+                    .doesNotContainPattern("(WARN|ERROR).*OUTBOX-(?!141)");
             assertThat(timers).isPositive();
             eventually().until(() -> timers(dev, project) <= timers);
         }

@@ -74,7 +74,8 @@ class QuarkusKafkaIT extends ShopEffects {
 
     @Test
     void theIncomingChannelsHaveTheirMetrics() {
-        assertThat(shop.process().get("q/metrics").body()).contains("outbox_consumer_receiving{", "outbox_consumer_records_lost_total{");
+        assertThat(shop.process().get("q/metrics").body())
+                .contains("outbox_consumer_receiving{", "outbox_consumer_records_lost_total{");
     }
 
     @Test

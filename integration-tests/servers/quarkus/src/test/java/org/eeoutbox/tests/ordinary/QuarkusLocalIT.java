@@ -63,6 +63,7 @@ class QuarkusLocalIT extends ShopFailures {
     void aHealthyApplicationLogsNoWarning() {
         assertThat(healthyLog)
                 .anyMatch(line -> line.contains("OUTBOX-200"))
+                .anyMatch(line -> line.matches(".*OUTBOX-225 This is EE Outbox [0-9].*"))
                 .noneMatch(line -> line.matches(".*(WARN|ERROR).*(eeoutbox|agroal|hibernate|arjuna).*"));
     }
 
@@ -137,7 +138,8 @@ class QuarkusLocalIT extends ShopFailures {
                 .results()
                 .map(found -> found.group())
                 // These need a replication slot, or a broker's channel.
-                .filter(name -> !name.matches("outbox_(log_retained_bytes|consumer_receiving|consumer_records_lost_total)"))
+                .filter(name ->
+                        !name.matches("outbox_(log_retained_bytes|consumer_receiving|consumer_records_lost_total)"))
                 .toList();
 
         assertThat(shop.process().get("q/metrics").body()).contains(names);

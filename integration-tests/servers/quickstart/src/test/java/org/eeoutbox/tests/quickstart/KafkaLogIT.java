@@ -59,7 +59,9 @@ class KafkaLogIT {
                 .findFirst()
                 .orElseThrow();
         War war = War.copy(GettingStarted.LOCAL_WAR, directory)
-                .withLibrariesOf(GettingStarted.WAR, jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
+                .withLibrariesOf(
+                        GettingStarted.WAR,
+                        jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
                 .withResource(
                         GettingStarted.CONFIG,
                         GettingStarted.kafkaConfig(kafka.bootstrapServers())

@@ -29,7 +29,9 @@ class LocalStarterIT {
         try (KafkaBroker kafka = KafkaBroker.builder().start()) {
             kafka.createTopic("orders", 1);
             War war = War.copy(GettingStarted.LOCAL_WAR, directory)
-                    .withLibrariesOf(GettingStarted.WAR, jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
+                    .withLibrariesOf(
+                            GettingStarted.WAR,
+                            jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
                     .withResource(GettingStarted.CONFIG, GettingStarted.kafkaConfig(kafka.bootstrapServers()));
 
             server.run(war.path(), directory, (uri, log) -> {

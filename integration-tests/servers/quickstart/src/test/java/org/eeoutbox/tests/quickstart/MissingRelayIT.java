@@ -50,7 +50,8 @@ class MissingRelayIT {
 
     @Test
     void soIsAnotherConnector() throws Exception {
-        War war = shop("").withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitConnector")).withLibrary(Classpath.connectorSupport())
+        War war = shop("").withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitConnector"))
+                .withLibrary(Classpath.connectorSupport())
                 .withLibrary(Classpath.jar("com.rabbitmq.client.Connection"));
 
         assertThat(warningsOf(war)).singleElement().asString().contains("the connector ");

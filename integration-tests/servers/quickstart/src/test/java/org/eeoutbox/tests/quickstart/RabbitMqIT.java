@@ -43,7 +43,8 @@ class RabbitMqIT extends ConnectorContract {
 
     @Override
     War withConnector(War war) throws IOException {
-        return war.withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding")).withLibrary(Classpath.connectorSupport())
+        return war.withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding"))
+                .withLibrary(Classpath.connectorSupport())
                 .withLibrary(Classpath.jar(Connection.class.getName()));
     }
 

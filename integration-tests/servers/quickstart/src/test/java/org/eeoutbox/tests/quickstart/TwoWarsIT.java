@@ -61,8 +61,11 @@ class TwoWarsIT {
     }
 
     private static Path withConnectors(War war, String config) throws IOException {
-        return war.withLibrariesOf(GettingStarted.WAR, jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
-                .withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding")).withLibrary(Classpath.connectorSupport())
+        return war.withLibrariesOf(
+                        GettingStarted.WAR,
+                        jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
+                .withLibrary(Classpath.jar("org.eeoutbox.rabbitmq.RabbitBinding"))
+                .withLibrary(Classpath.connectorSupport())
                 .withLibrary(Classpath.jar(Connection.class.getName()))
                 .withResource(GettingStarted.CONFIG, config)
                 .path();

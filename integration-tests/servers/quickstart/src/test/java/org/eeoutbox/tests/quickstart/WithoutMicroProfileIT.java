@@ -88,7 +88,9 @@ class WithoutMicroProfileIT {
                 AppServer server = wildFly()) {
             kafka.createTopic("orders", 1);
             War war = quickstart()
-                    .withLibrariesOf(GettingStarted.WAR, jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
+                    .withLibrariesOf(
+                            GettingStarted.WAR,
+                            jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
                     .withResource(GettingStarted.CONFIG, GettingStarted.kafkaConfig(kafka.bootstrapServers()));
 
             assertDelivers(server, war);

@@ -55,7 +55,9 @@ class ForeignRecordsIT {
                     .config("outbox.consumer." + channel + ".on-failure", "park");
         }
         return war.build()
-                .addAsLibraries(Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(), Classpath.connectorSupport().toFile());
+                .addAsLibraries(
+                        Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(),
+                        Classpath.connectorSupport().toFile());
     }
 
     @Test

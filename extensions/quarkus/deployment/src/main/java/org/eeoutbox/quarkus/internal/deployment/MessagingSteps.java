@@ -42,7 +42,8 @@ public class MessagingSteps {
                 .whenClass(type -> type.name().toString().startsWith("org.eeoutbox."))
                 .transform(type -> {
                     Type own = Type.create(type.declaration().asClass().name(), Type.Kind.CLASS);
-                    type.remove(each -> each.name().equals(CONNECTOR) || each.name().toString().startsWith("io.quarkus."));
+                    type.remove(each -> each.name().equals(CONNECTOR)
+                            || each.name().toString().startsWith("io.quarkus."));
                     type.add(AnnotationInstance.builder(Typed.class)
                             .value(new Type[] {own})
                             .build());
