@@ -123,10 +123,9 @@ public class QuarkusDiscovery {
                 .forEach(changed::add);
         if (!changed.isEmpty()) {
             throw new OutboxConfigurationException(
-                    "The build decides whether the outbox or Quarkus calls a consumer, and"
-                            + " the configuration of this run decides otherwise for " + changed
-                            + ". Set the 'connector' of"
-                            + " those channels in application.properties, and build again.");
+                    "The build decides whether the outbox or Quarkus calls a consumer, and the configuration of this"
+                            + " run decides otherwise for " + changed + ". Set the 'connector' of those channels in"
+                            + " application.properties, and build again.");
         }
     }
 }

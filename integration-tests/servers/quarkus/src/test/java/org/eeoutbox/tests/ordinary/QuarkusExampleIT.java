@@ -80,6 +80,13 @@ class QuarkusExampleIT {
     }
 
     @Test
+    void aMultitenantUnitIsRefusedByName() {
+        assertThatThrownBy(() -> QuarkusProject.copyOf(EXAMPLE)
+                        .maven("package", "-DskipTests", "-Dquarkus.hibernate-orm.multitenant=DISCRIMINATOR"))
+                .hasMessageContaining("does not support tenants");
+    }
+
+    @Test
     void aNativeBuildIsRefusedByName() {
         assertThatThrownBy(() ->
                         QuarkusProject.copyOf(EXAMPLE).maven("package", "-DskipTests", "-Dquarkus.native.enabled=true"))
