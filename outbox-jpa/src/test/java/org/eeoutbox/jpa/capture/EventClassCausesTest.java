@@ -126,6 +126,10 @@ public class EventClassCausesTest {
         public boolean isOpen() {
             return isOpen;
         }
+
+        public void setOpen(boolean open) {
+            isOpen = open;
+        }
     }
 
     public record Component(@JsonbTransient boolean isBlocked, int id) {}
