@@ -34,6 +34,7 @@ class MissingStartupTest {
     private WeldContainer container;
 
     @BeforeEach
+    @SuppressWarnings("UnnecessaryAssignment") // The container does not know this instance.
     void start() {
         container = new Weld().disableDiscovery().addBeanClass(Observers.class).initialize();
         startup.beans = container.getBeanManager();
