@@ -19,13 +19,13 @@ public final class TurkishLocaleVariables implements ConfigSource {
 
     @Override
     public @Nullable String getValue(String key) {
-        // The application's own keys keep the values that the server gives them.
-        if (!key.matches("(%[^.]*[.])?(outbox|mp[.]messaging)[.].*")) {
-            return null;
-        }
         // An application may change the default locale at any time.
         Locale locale = Locale.getDefault();
         if (key.toUpperCase(locale).equals(key.toUpperCase(Locale.ROOT))) {
+            return null;
+        }
+        // The application's own keys keep the values that the server gives them.
+        if (!key.matches("(%[^.]*[.])?(outbox|mp[.]messaging)[.].*")) {
             return null;
         }
         // The server's own source has the same ordinal, so leave to it the names that it tries.
