@@ -46,10 +46,15 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
-import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.delivery.TestLog;
+import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
@@ -322,10 +327,25 @@ class TypedConsumersTest {
     }
 
     private static void deliver(ConsumerRegistry registry, Envelope event) throws Exception {
-        Optional<Throwable> failure = new ManualDelivery(registry, () -> null, false).received("outbox", event);
+        Optional<Throwable> failure = attempt(registry, "outbox", event);
         if (failure.isPresent()) {
             throw (Exception) failure.get();
         }
+    }
+
+    /** One delivery on this thread, and its failure. */
+    private static Optional<Throwable> attempt(ConsumerRegistry registry, String name, Envelope event) {
+        ConsumerChannel channel = registry.channels().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Routes routes = new Routes(registry, () -> null, true, System::nanoTime);
+        Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
+        return new ChannelDeliveries(channel, routes, judge, List.of(), null, /* isolates= */ false, System::nanoTime)
+                .received(() -> channel.identify(event))
+                .run(Watch.NONE)
+                .failure()
+                .map(Failure::cause);
     }
 
     private static Envelope event(String type, int version, String subtype, String amount) {
@@ -411,8 +431,7 @@ class TypedConsumersTest {
                 Length.class.getName());
         EventMetadata metadata = ParkedCopy.metadata(Map.of("outbox.topic", "in", "ce.id", "1"));
 
-        assertThat(new ManualDelivery(registry, () -> null, false)
-                        .received("in", new Envelope(metadata, "abc".getBytes(UTF_8))))
+        assertThat(attempt(registry, "in", new Envelope(metadata, "abc".getBytes(UTF_8))))
                 .isEmpty();
 
         assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(3), "abc");

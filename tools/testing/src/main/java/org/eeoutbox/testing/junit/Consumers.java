@@ -24,10 +24,10 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
-import org.eeoutbox.relay.delivery.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.testing.internal.ManualDelivery;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */

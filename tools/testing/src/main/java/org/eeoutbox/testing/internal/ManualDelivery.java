@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery;
+package org.eeoutbox.testing.internal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -29,11 +29,13 @@ import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
  * returns the first failure. Calls are not timed, no circuit breaker opens, and the default store stands for all. Thread-safe.
  */
+@NullMarked
 public final class ManualDelivery {
 
     private record Parked(ChannelDeliveries deliveries, Recipient consumer) {}
