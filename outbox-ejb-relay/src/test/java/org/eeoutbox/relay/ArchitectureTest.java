@@ -66,6 +66,14 @@ class ArchitectureTest {
             .resideInAnyPackage("jakarta..", "javax..", "org.eclipse.microprofile..", "org.apache.kafka..");
 
     @ArchTest
+    static final ArchRule theNodeGetsItsPartsWithoutCdi = noClasses()
+            .that()
+            .resideInAPackage("org.eeoutbox.relay.node..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("jakarta..");
+
+    @ArchTest
     static final ArchRule onlyTheEjbPackageKnowsTheServer = noClasses()
             .that()
             .resideOutsideOfPackage("org.eeoutbox.relay.ejb..")

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Typed(MissingStartup.class)
 class MissingStartup implements EventContext<Startup>, EventMetadata {
 
-    static final long PATIENCE_NANOS = 3_000_000_000L;
+    static final long TIMEOUT_NANOS = 3_000_000_000L;
 
     private static final String OWN_CLASSES = "org[.]eeoutbox[.](jpa|relay|jms)[.].*";
 
@@ -55,7 +55,7 @@ class MissingStartup implements EventContext<Startup>, EventMetadata {
 
     /** It is too late to fail the deployment, so a check that fails is logged. */
     void replaceIfOverdue(long now) {
-        if (initializedAt.isEmpty() || now - initializedAt.getAsLong() < PATIENCE_NANOS || started.getAndSet(true)) {
+        if (initializedAt.isEmpty() || now - initializedAt.getAsLong() < TIMEOUT_NANOS || started.getAndSet(true)) {
             return;
         }
         RelayLog.NO_STARTUP.log();

@@ -13,7 +13,8 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import org.eeoutbox.internal.host.ModuleStart;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.node.Node;
@@ -25,8 +26,7 @@ import org.eeoutbox.relay.node.Node;
  */
 public abstract class RelayTimer {
 
-    private static final String HEARTBEAT = "outbox-heartbeat";
-    private static final String RETENTION = "outbox-retention";
+    private final Map<String, Runnable> tasks = new ConcurrentHashMap<>();
 
     @Inject
     private ChannelExtension plan;
@@ -65,26 +65,16 @@ public abstract class RelayTimer {
     /** For the container. */
     protected RelayTimer() {}
 
-    /** Timers come last: on WildFly they outlive a bean that could not start, and each time make another one. */
     @PostConstruct
     void start() {
-        beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
         ManagedThreads host = new ManagedThreads(
                 threads == null ? unnamedThreads : threads, contexts == null ? unnamedContexts : contexts);
-        node = Node.start(plan, beans, host);
-        try {
-            node.tickInterval().ifPresent(interval -> repeat(HEARTBEAT, interval, interval));
-            repeat(RETENTION, Duration.ofSeconds(1), Duration.ofMinutes(1));
-            running.set(node);
-            health.report(node::status);
-        } catch (RuntimeException e) {
-            // The container will not call stop().
-            node.stop(Duration.ZERO);
-            throw e;
-        }
+        node = running.start(plan, beans, host, this::repeat);
+        health.report(node::status);
     }
 
-    private void repeat(String name, Duration first, Duration interval) {
+    private void repeat(String name, Runnable task, Duration first, Duration interval) {
+        tasks.put(name, task);
         timers.createIntervalTimer(first.toMillis(), interval.toMillis(), new TimerConfig(name, false));
     }
 
@@ -92,11 +82,7 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             startup.replaceIfOverdue(System.nanoTime());
-            if (HEARTBEAT.equals(timer.getInfo())) {
-                node.tick();
-            } else {
-                node.runRetention();
-            }
+            tasks.get(timer.getInfo()).run();
         });
     }
 

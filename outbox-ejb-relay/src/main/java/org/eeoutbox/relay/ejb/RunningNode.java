@@ -4,10 +4,13 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.relay.RelayStatus;
@@ -17,14 +20,25 @@ import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
+import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.health.NodeStatus;
+import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.relay.node.Node;
 import org.jspecify.annotations.NullMarked;
 
-/** Passes CDI's events to the node, and its status to other beans. Both may come before the host has started it. Thread-safe. */
+/**
+ * Starts the node for every host. Passes CDI's events to the node, and its status to other beans; both may come before the start.
+ * Thread-safe.
+ */
 @NullMarked
 @ApplicationScoped
 public class RunningNode implements RelayStatus {
+
+    /** A host's timers. */
+    public interface Timers {
+        /** Repeats a task until the application stops. Tasks with different names must not delay each other. */
+        void repeat(String name, Runnable task, Duration first, Duration interval);
+    }
 
     private volatile Optional<Node> node = Optional.empty();
     private Optional<LogStanding> wal = Optional.empty();
@@ -33,8 +47,26 @@ public class RunningNode implements RelayStatus {
     /** For CDI. */
     protected RunningNode() {}
 
-    /** Takes the node that the host has started. */
-    public synchronized void set(Node started) {
+    /**
+     * Starts the node, which the host has to stop. If this throws, the node does not run. Timers come last: on WildFly they outlive
+     * an EJB that could not start, and each time create another one.
+     */
+    public Node start(ChannelDeployment plan, Instance<Object> beans, Host host, Timers timers) {
+        beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
+        Node started = Node.start(new BeanParts(plan, beans), host);
+        try {
+            started.tickInterval()
+                    .ifPresent(interval -> timers.repeat("outbox-heartbeat", started::tick, interval, interval));
+            timers.repeat("outbox-retention", started::runRetention, Duration.ofSeconds(1), Duration.ofMinutes(1));
+            set(started);
+        } catch (RuntimeException e) {
+            started.stop(Duration.ZERO);
+            throw e;
+        }
+        return started;
+    }
+
+    private synchronized void set(Node started) {
         RelayLog.RELEASE.log(Release.name());
         wal.ifPresent(started::walChanged);
         node = Optional.of(started);

@@ -1,7 +1,5 @@
 package org.eeoutbox.relay.node;
 
-import jakarta.enterprise.inject.Default;
-import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import org.eeoutbox.relay.delivery.Pauses;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
-import org.eeoutbox.relay.tracing.Spans;
 import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.InboxCounts;
@@ -36,7 +33,7 @@ public final class Node {
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
     private final ChannelDeployment plan;
-    private final Instance<Object> beans;
+    private final NodeParts parts;
     private final Optional<DeliveryEngine> delivery;
     private final ReceiverWatch receivers;
     private final Optional<Stores> tenantStores;
@@ -54,22 +51,18 @@ public final class Node {
     private final Cleanup reading = new Cleanup();
     private volatile Optional<String> walState = Optional.empty();
 
-    private Node(ChannelDeployment plan, Instance<Object> beans, Host host) {
-        this.plan = plan;
-        this.beans = beans;
+    private Node(NodeParts parts, Host host) {
+        this.plan = parts.plan();
+        this.parts = parts;
         Optional<RelaySettings> settings = plan.settings();
         Optional<RelaySettings> relaying =
                 settings.filter(any -> !plan.channels().isEmpty());
         if (settings.isPresent() && relaying.isEmpty()) {
             RelayLog.NO_CHANNELS.log();
         }
-        delivery =
-                host.runsConsumers() ? plan.consumers().engine(beans, host, host::consumerNanoTime) : Optional.empty();
-        delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
-        receivers = ReceiverWatch.find(plan.consumers().incomingChannels(), beans);
-        tenantStores = beans.select(Stores.class).stream()
-                .filter(bean -> !hasExternalReader() && bean.tenants().isPresent())
-                .findFirst();
+        delivery = host.runsConsumers() ? parts.delivery(host) : Optional.empty();
+        receivers = new ReceiverWatch(plan.consumers().incomingChannels(), parts.connectors());
+        tenantStores = hasExternalReader() ? Optional.empty() : parts.tenantStores();
         runtime = new StoreRuntime(
                 host,
                 host::nanoTime,
@@ -77,9 +70,9 @@ public final class Node {
                 settings.flatMap(RelaySettings::idlePoll),
                 relaying.map(RelaySettings::stopGrace).orElse(DEFAULT_GRACE));
         stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::clean, runtime);
-        publishing = relaying.map(any -> new Publishing(plan, beans, host, stores, delivery));
+        publishing = relaying.map(any -> new Publishing(parts, host, stores, delivery));
         pace = publishing.map(Publishing::pace).orElseGet(() -> new Pace(host::nanoTime));
-        metrics = NodeMetrics.export(beans, stores, publishing, delivery, receivers);
+        metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers);
     }
 
     /**
@@ -88,13 +81,13 @@ public final class Node {
      *
      * @throws org.eeoutbox.OutboxConfigurationException if the default store is missing, or its tables do not fit
      */
-    public static Node start(ChannelDeployment plan, Instance<Object> beans, Host host) {
-        Node node = new Node(plan, beans, host);
+    public static Node start(NodeParts parts, Host host) {
+        Node node = new Node(parts, host);
         try {
             node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine.pauses())));
             node.followPauses();
             if (host.hasIncomingConnectors()) {
-                node.delivery.ifPresent(engine -> plan.consumers().subscribe(engine, beans));
+                node.delivery.ifPresent(parts::subscribe);
             }
             node.stores.start(node.publishing.map(each -> each.relays(node.metrics.map(NodeMetrics::listener))));
         } catch (RuntimeException e) {
@@ -138,7 +131,7 @@ public final class Node {
 
     private void followReader() {
         try {
-            defaultBeans(ExternalReader.class).forEach(ExternalReader::follow);
+            parts.externalReaders().forEach(ExternalReader::follow);
         } catch (OutboxException e) {
             pace.storeFailed(e);
             throw e;
@@ -163,7 +156,7 @@ public final class Node {
         metrics.ifPresent(NodeMetrics::exportInboxes);
         // The relay has reported the outage. An external reader can also fail for reasons of its own.
         if (publishing.isEmpty() || !pace.isUnreachable()) {
-            cleaning.unlessRunning(() -> defaultBeans(Housekeeping.class).forEach(this::clean));
+            cleaning.unlessRunning(() -> parts.retention().forEach(this::clean));
         }
     }
 
@@ -181,12 +174,12 @@ public final class Node {
     }
 
     private boolean hasInbox() {
-        return beans.select(InboxCounts.class).stream()
-                .anyMatch(inbox -> !inbox.consumers().isEmpty());
-    }
-
-    private <T> Instance<T> defaultBeans(Class<T> type) {
-        return beans.select(type, Default.Literal.INSTANCE);
+        for (InboxCounts inbox : parts.inboxes()) {
+            if (!inbox.consumers().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */

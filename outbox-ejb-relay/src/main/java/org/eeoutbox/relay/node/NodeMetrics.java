@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.node;
 
-import jakarta.enterprise.inject.Instance;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -16,21 +15,18 @@ import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
 import org.eeoutbox.relay.metrics.Meter;
-import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RelayMetrics;
 import org.eeoutbox.relay.stores.StoreRelay.Figures;
 import org.eeoutbox.relay.stores.StoreRunner;
-import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.InboxCounts;
-import org.eeoutbox.spi.Rejections;
 
 /** Registers all metrics of a node with the server's backend. Thread-safe. */
 final class NodeMetrics {
 
     private final Meter meter;
-    private final Instance<Object> beans;
+    private final NodeParts parts;
     private final ReceiverWatch receivers;
     private final RelayMetrics events;
     private final Optional<ConsumerMetrics> calls;
@@ -39,12 +35,12 @@ final class NodeMetrics {
 
     private NodeMetrics(
             Meter meter,
-            Instance<Object> beans,
+            NodeParts parts,
             Set<String> channels,
             Optional<DeliveryEngine> delivery,
             ReceiverWatch receivers) {
         this.meter = meter;
-        this.beans = beans;
+        this.parts = parts;
         this.receivers = receivers;
         events = new RelayMetrics(meter, channels, System::nanoTime);
         calls = delivery.map(engine -> new ConsumerMetrics(
@@ -53,20 +49,20 @@ final class NodeMetrics {
 
     /** Empty if the server has no backend, or the backend fails. Neither keeps the node from running. */
     static Optional<NodeMetrics> export(
-            Instance<Object> beans,
+            NodeParts parts,
             StoreRunner stores,
             Optional<Publishing> publishing,
             Optional<DeliveryEngine> delivery,
             ReceiverWatch receivers) {
         Optional<Meter> meter = Optional.empty();
         try {
-            meter = Meters.find(beans);
+            meter = parts.meter();
             if (meter.isEmpty()) {
                 RelayLog.NO_METRICS.log();
                 return Optional.empty();
             }
             Set<String> channels = publishing.map(Publishing::channels).orElse(Set.of());
-            NodeMetrics metrics = new NodeMetrics(meter.get(), beans, channels, delivery, receivers);
+            NodeMetrics metrics = new NodeMetrics(meter.get(), parts, channels, delivery, receivers);
             publishing.ifPresent(each -> metrics.exportChannels(channels, each.figures(), stores));
             metrics.exportStores(stores);
             delivery.ifPresent(metrics::exportCalls);
@@ -92,7 +88,7 @@ final class NodeMetrics {
                             : 0,
                     channel);
         }
-        if (beans.select(Backlog.class).isResolvable()) {
+        if (parts.backlog().isPresent()) {
             figures.backlog().show(meter, stores::backlogs);
         }
         meter.gauge(Metric.THROTTLE_LIMIT, stores::throttleLimit);
@@ -102,7 +98,7 @@ final class NodeMetrics {
         meter.gauge(Metric.STORES_FAILING, () -> (double) stores.statuses().stream()
                 .filter(store -> store.state().isFailing())
                 .count());
-        beans.select(Rejections.class).forEach(rejections -> rejections.listen(events::rejected));
+        parts.rejections().forEach(rejections -> rejections.listen(events::rejected));
     }
 
     private void exportCalls(DeliveryEngine delivery) {
@@ -119,13 +115,13 @@ final class NodeMetrics {
         }
         Set<String> withoutInbox = new TreeSet<>();
         delivery.consumers().values().forEach(withoutInbox::addAll);
-        beans.select(InboxCounts.class).forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));
+        parts.inboxes().forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));
         withoutInbox.forEach(name -> meter.gauge(Metric.CONSUMER_FAILING, () -> callsFail(name) ? 1 : 0, name));
     }
 
     /** Can be repeated, since some consumers are known only once they have called the inbox. */
     void exportInboxes() {
-        for (InboxCounts inbox : beans.select(InboxCounts.class)) {
+        for (InboxCounts inbox : parts.inboxes()) {
             for (String consumer : inbox.consumers()) {
                 if (exportedInboxes.add(consumer)) {
                     exportInbox(inbox, consumer);

@@ -1,7 +1,5 @@
 package org.eeoutbox.relay.node;
 
-import jakarta.enterprise.inject.Default;
-import jakarta.enterprise.inject.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +9,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
@@ -21,7 +18,6 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.delivery.OwnTenants;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.engine.BacklogShare;
 import org.eeoutbox.relay.engine.Destinations;
@@ -36,10 +32,8 @@ import org.eeoutbox.relay.stores.StoreRelay.Endpoints;
 import org.eeoutbox.relay.stores.StoreRelay.Figures;
 import org.eeoutbox.relay.stores.StoreRelays;
 import org.eeoutbox.relay.stores.StoreRunner;
-import org.eeoutbox.relay.tracing.Spans;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.OutboxStore;
-import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.BoundChannel;
 
 /**
@@ -49,7 +43,7 @@ import org.eeoutbox.spi.broker.BoundChannel;
 final class Publishing {
 
     private final ChannelDeployment plan;
-    private final Instance<Object> beans;
+    private final NodeParts parts;
     private final Host host;
     private final StoreRunner stores;
     private final Optional<DeliveryEngine> delivery;
@@ -59,20 +53,14 @@ final class Publishing {
     private final RecentActivity activity;
     private final Pace pace;
 
-    Publishing(
-            ChannelDeployment plan,
-            Instance<Object> beans,
-            Host host,
-            StoreRunner stores,
-            Optional<DeliveryEngine> delivery) {
-        this.plan = plan;
-        this.beans = beans;
+    Publishing(NodeParts parts, Host host, StoreRunner stores, Optional<DeliveryEngine> delivery) {
+        this.plan = parts.plan();
+        this.parts = parts;
         this.host = host;
         this.stores = stores;
         this.delivery = delivery;
         settings = plan.settings().orElseThrow();
-        Instance<Backlog> backlog = beans.select(Backlog.class);
-        figures = figuresOf(backlog.isResolvable() ? backlog.get() : any -> Map.of());
+        figures = figuresOf(parts.backlog().orElse(any -> Map.of()));
         figures.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         var surroundings = new Vitals.Surroundings(
                 host::nanoTime,
@@ -123,11 +111,11 @@ final class Publishing {
 
     /** Connects to the brokers' channels, and returns what the relays of all stores are made of. */
     StoreRelays relays(Optional<RelayListener> metrics) {
-        OutboxStore store = host.store(this::storeBean);
-        Destinations brokers = plan.destinations(beans);
+        OutboxStore store = host.store(parts::store);
+        Destinations brokers = parts.brokers();
         List<RelayListener> shared = new ArrayList<>(List.of(activity));
         metrics.ifPresent(shared::add);
-        Spans.ofSends(beans, plan::bound).ifPresent(shared::add);
+        parts.sendSpans().ifPresent(shared::add);
         shared.addAll(host.listeners());
         return new StoreRelays(
                 plan.channels(),
@@ -136,7 +124,7 @@ final class Publishing {
                         host,
                         host::nanoTime,
                         () -> ThreadLocalRandom.current().nextDouble(),
-                        plan.classifier(beans),
+                        parts.classifier(),
                         shared),
                 defaultStore(store, brokers),
                 listed -> listedStore(listed, brokers),
@@ -172,24 +160,11 @@ final class Publishing {
         own.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         return new Endpoints(
                 store.outbox(),
-                host.destinations(OwnTenants.only(all, store, beans, settings.names(), host::nanoTime)),
+                host.destinations(parts.ownTenantsOnly(all, store, host)),
                 own,
                 List.of(
                         new LoggingListener(host::nanoTime, settings.names(), store.name()),
                         figures.states().acksElsewhere()));
-    }
-
-    private OutboxStore storeBean() {
-        Instance<OutboxStore> store = beans.select(OutboxStore.class, Default.Literal.INSTANCE);
-        if (store.isUnsatisfied()) {
-            throw new OutboxConfigurationException("The relay has no outbox tables to read: add outbox-jpa to the"
-                    + " application, or set '" + RelayMode.KEY + "' to 'off'.");
-        }
-        if (store.isAmbiguous()) {
-            throw new OutboxConfigurationException(
-                    "The relay finds more than one bean of type " + OutboxStore.class.getName() + ": keep only one.");
-        }
-        return store.get();
     }
 
     void logStart() {

@@ -47,7 +47,7 @@ class MissingStartupTest {
     }
 
     private static long overdue() {
-        return System.nanoTime() + MissingStartup.PATIENCE_NANOS;
+        return System.nanoTime() + MissingStartup.TIMEOUT_NANOS;
     }
 
     @Test

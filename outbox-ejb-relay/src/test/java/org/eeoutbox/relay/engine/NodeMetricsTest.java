@@ -26,6 +26,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.relay.node.Node;
 import org.eeoutbox.spi.CapturedEvents;
@@ -133,7 +134,8 @@ class NodeMetricsTest implements Host {
         try (SeContainer container = deploy(Server.class)) {
             MeterRegistry meters = container.select(MeterRegistry.class).get();
             InMemoryStore store = container.select(InMemoryStore.class).get();
-            Node node = Node.start(container.select(ChannelExtension.class).get(), container, this);
+            Node node = Node.start(
+                    new BeanParts(container.select(ChannelExtension.class).get(), container), this);
             try {
                 // The relay cannot claim it before the node has heard of its commit.
                 store.holdElsewhere(SHARD);
@@ -166,7 +168,8 @@ class NodeMetricsTest implements Host {
     void aConsumerWithoutAnInboxHasItsGaugesFromTheStart() {
         try (SeContainer container = deploy(Server.class, Mailer.class)) {
             MeterRegistry meters = container.select(MeterRegistry.class).get();
-            Node node = Node.start(container.select(ChannelExtension.class).get(), container, this);
+            Node node = Node.start(
+                    new BeanParts(container.select(ChannelExtension.class).get(), container), this);
             try {
                 for (String name : List.of("outbox.consumer.failing", "outbox.consumer.paused")) {
                     assertThat(meters.get(name)

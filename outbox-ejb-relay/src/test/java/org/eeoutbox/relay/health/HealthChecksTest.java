@@ -16,6 +16,7 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.node.Node;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +86,8 @@ class HealthChecksTest {
             assertThat(call(container, Readiness.Literal.INSTANCE))
                     .containsExactly("outbox-channels UP {relay=starting}", "outbox-tables DOWN {relay=starting}");
 
-            Node node = Node.start(container.select(ChannelExtension.class).get(), container, Thread::new);
+            Node node = Node.start(
+                    new BeanParts(container.select(ChannelExtension.class).get(), container), Thread::new);
             container.getBeanManager().getExtension(HealthExtension.class).report(node::status);
 
             assertThat(call(container, Readiness.Literal.INSTANCE))

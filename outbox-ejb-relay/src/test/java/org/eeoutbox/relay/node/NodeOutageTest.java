@@ -24,6 +24,7 @@ import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.TestLog;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.spi.CapturedEvents;
@@ -146,7 +147,7 @@ class NodeOutageTest implements Host {
                 .addExtensions(ChannelExtension.withoutConnectors())
                 .addBeanClasses(Database.class)
                 .initialize();
-        node = Node.start(container.select(ChannelExtension.class).get(), container, this);
+        node = Node.start(new BeanParts(container.select(ChannelExtension.class).get(), container), this);
         database = container.select(Database.class).get();
         database.down = true;
     }

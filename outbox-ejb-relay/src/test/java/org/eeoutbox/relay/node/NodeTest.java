@@ -11,6 +11,7 @@ import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Singleton;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.junit.jupiter.api.Test;
 
 class NodeTest {
@@ -36,7 +37,8 @@ class NodeTest {
                 .addExtensions(ChannelExtension.withoutConnectors())
                 .addBeanClasses(Registries.class)
                 .initialize()) {
-            Node node = Node.start(container.select(ChannelExtension.class).get(), container, Thread::new);
+            Node node = Node.start(
+                    new BeanParts(container.select(ChannelExtension.class).get(), container), Thread::new);
 
             assertThat(node.status().relay()).isEmpty();
             assertThat(node.tickInterval()).isEmpty();

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.jpa.inbox.WithoutInbox;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.testing.internal.RelayContainer;
 
 /** An application in Weld SE with one typed consumer, on the channel "steps". Several can run in one JVM. */
@@ -46,7 +47,7 @@ final class Node implements AutoCloseable {
         container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
         container.select(Consumer.class).get().work = step -> work.accept(this, step);
         node = org.eeoutbox.relay.node.Node.start(
-                container.select(ChannelExtension.class).get(), container, Thread::new);
+                new BeanParts(container.select(ChannelExtension.class).get(), container), Thread::new);
         node.startConsumers();
     }
 

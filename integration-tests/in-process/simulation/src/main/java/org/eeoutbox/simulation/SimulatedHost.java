@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.simulation.host.Application;
@@ -31,7 +32,7 @@ record SimulatedHost(
 
     org.eeoutbox.relay.node.Node start() {
         return application.call(() -> org.eeoutbox.relay.node.Node.start(
-                application.beans().select(ChannelExtension.class).get(), application.beans(), this));
+                new BeanParts(application.beans().select(ChannelExtension.class).get(), application.beans()), this));
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.node.Host;
 import org.reactivestreams.FlowAdapters;
 
@@ -40,7 +41,7 @@ final class Node {
     Node(Instance<Object> beans) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         node = org.eeoutbox.relay.node.Node.start(
-                beans.select(ChannelExtension.class).get(), beans, new Host() {
+                new BeanParts(beans.select(ChannelExtension.class).get(), beans), new Host() {
                     @Override
                     public Thread newThread(Runnable task) {
                         Thread thread = new Thread(task);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.node.Host;
@@ -113,7 +114,7 @@ public abstract class RelayFixture {
                 : RelayContainer.startWithoutMessaging(values, classes);
         ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
         var beans = container.getBeanManager().createInstance();
-        node = Node.start(extension, beans, new OneChannel(channel));
+        node = Node.start(new BeanParts(extension, beans), new OneChannel(channel));
     }
 
     /** Publishes one channel from the test's tables, whatever other channels and consumers the class path has. */

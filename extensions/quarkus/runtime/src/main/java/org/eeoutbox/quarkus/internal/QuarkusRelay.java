@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.relay.ejb.RunningNode;
 import org.eeoutbox.relay.ejb.Tick;
 import org.eeoutbox.relay.node.Node;
@@ -55,16 +54,11 @@ public class QuarkusRelay {
             @Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event,
             @Any Instance<Object> beans,
             RunningNode running) {
-        beans.select(ModuleStart.class).forEach(ModuleStart::prepare);
-        Node started = Node.start(discovery.channels, beans, work -> thread(work, "outbox"));
-        node = started;
-        started.tickInterval().ifPresent(interval -> repeat(started::tick, interval, interval));
-        repeat(started::runRetention, Duration.ofSeconds(1), Duration.ofMinutes(1));
-        running.set(started);
+        node = running.start(discovery.channels, beans, work -> thread(work, "outbox"), this::repeat);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The work lets nothing out.
-    private void repeat(Runnable work, Duration first, Duration interval) {
+    @SuppressWarnings({"FutureReturnValueIgnored", "UnusedVariable"}) // The work lets nothing out, and needs no name.
+    private void repeat(String name, Runnable work, Duration first, Duration interval) {
         timer.scheduleWithFixedDelay(
                 () -> Tick.survive(work), first.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -33,6 +33,7 @@ import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.spi.OutboxStore;
@@ -60,7 +61,7 @@ final class Nodes implements AutoCloseable {
         private Node(boolean claims) {
             this.claims = claims;
             node = org.eeoutbox.relay.node.Node.start(
-                    beans.select(ChannelExtension.class).get(), beans, this);
+                    new BeanParts(beans.select(ChannelExtension.class).get(), beans), this);
             engine = node.delivery().orElseThrow();
             node.startConsumers();
         }

@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.node.Host;
@@ -55,7 +56,8 @@ final class Node implements Host, AutoCloseable {
                 () -> application.beans().select(ChannelExtension.class).get());
         link.enter();
         try {
-            node = application.call(() -> org.eeoutbox.relay.node.Node.start(plan, application.beans(), this));
+            node = application.call(
+                    () -> org.eeoutbox.relay.node.Node.start(new BeanParts(plan, application.beans()), this));
         } finally {
             new Link().enter();
         }
