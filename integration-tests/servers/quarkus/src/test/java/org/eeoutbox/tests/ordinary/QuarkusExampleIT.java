@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.Command;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** examples/quarkus, which has no messaging extension. */
 class QuarkusExampleIT {
@@ -84,6 +86,55 @@ class QuarkusExampleIT {
         assertThatThrownBy(() -> QuarkusProject.copyOf(EXAMPLE)
                         .maven("package", "-DskipTests", "-Dquarkus.hibernate-orm.multitenant=DISCRIMINATOR"))
                 .hasMessageContaining("does not support tenants");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "io.quarkus, quarkus-hibernate-reactive, ${quarkus.version}, does not support Hibernate Reactive",
+        "org.eeoutbox, outbox-console, 0.1.0-SNAPSHOT, Remove the dependency org.eeoutbox:outbox-console"
+    })
+    void anUnsupportedDependencyIsRefusedByName(String group, String artifact, String version, String error)
+            throws IOException {
+        QuarkusProject project = QuarkusProject.copyOf(EXAMPLE);
+        project.replace(
+                "pom.xml",
+                "\n  </dependencies>",
+                "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency></dependencies>"
+                        .formatted(group, artifact, version));
+
+        assertThatThrownBy(() -> project.maven("package", "-DskipTests")).hasMessageContaining(error);
+    }
+
+    @Test
+    void anApplicationWithOnlyANamedUnitIsRefusedByName() throws IOException {
+        QuarkusProject project = QuarkusProject.copyOf(EXAMPLE);
+        project.write("src/main/resources/application.properties", """
+                quarkus.datasource.shop.db-kind=h2
+                quarkus.hibernate-orm.shop.datasource=shop
+                quarkus.hibernate-orm.shop.packages=shop
+                """);
+
+        assertThatThrownBy(() -> project.maven("package", "-DskipTests"))
+                .hasMessageContaining("without the default persistence unit");
+    }
+
+    @Test
+    void aTenantsBeanIsRefusedByName() throws IOException {
+        QuarkusProject project = QuarkusProject.copyOf(EXAMPLE);
+        project.write("src/main/java/shop/OneTenant.java", """
+                package shop;
+
+                import java.util.Optional;
+
+                @jakarta.enterprise.context.ApplicationScoped
+                public class OneTenant implements org.eeoutbox.spi.Tenants {
+                    public Optional<String> current() { return Optional.of("acme"); }
+                    public boolean exists(String tenant) { return true; }
+                    public void runAs(String tenant, Runnable call) { call.run(); }
+                }
+                """);
+
+        assertThatThrownBy(() -> project.maven("test")).hasMessageContaining("Remove the bean of type");
     }
 
     @Test

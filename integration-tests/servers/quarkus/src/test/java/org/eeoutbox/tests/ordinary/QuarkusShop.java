@@ -119,18 +119,22 @@ final class QuarkusShop implements AutoCloseable {
                         .isEqualToIgnoringNewLines("Open"));
     }
 
-    /** Kills the process once some parcels have taken effect, while most still wait. */
+    /** Kills the process once some parcels have taken effect, and again until a kill has left others without effect. */
     void assertThatEffectsSurviveAKill() throws IOException {
         String ids = IntStream.range(0, 40).mapToObj(i -> "load-" + i).collect(Collectors.joining(","));
         String all = " FROM effect WHERE aggregate LIKE 'load-%'";
         int rounds = 0;
-        while (rounds < 25 || database.rows("SELECT id" + all).isEmpty()) {
-            call("send", "id=" + ids + "&number=" + ++rounds);
+        int outstanding = 0;
+        for (int kills = 1; kills <= 5 && outstanding == 0; kills++) {
+            while (rounds < 25 * kills || database.rows("SELECT id" + all).isEmpty()) {
+                call("send", "id=" + ids + "&number=" + ++rounds);
+            }
+            process.kill();
+            outstanding = 2 * 40 * rounds - database.rows("SELECT id" + all).size();
+            process = startAnother();
         }
-        process.kill();
         int expected = 2 * 40 * rounds;
-
-        process = startAnother();
+        assertThat(outstanding).as("effects outstanding at the kill").isPositive();
 
         eventually()
                 .pollInterval(Duration.ofMillis(500))
