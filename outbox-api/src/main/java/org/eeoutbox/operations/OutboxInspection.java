@@ -155,6 +155,16 @@ public interface OutboxInspection {
     List<ConsumerInfo> consumers();
 
     /**
+     * Lists the channels that are {@linkplain OutboxOperations#pause paused} themselves. A channel that only waits for a paused
+     * consumer has the same {@linkplain ChannelStatus#state state}, but is not listed, and resuming it has no effect.
+     *
+     * @return the names, sorted
+     */
+    default List<String> pausedChannels() {
+        return List.of();
+    }
+
+    /**
      * Lists the consumers that are {@linkplain OutboxOperations#pauseConsumer paused}.
      *
      * @return by channel and name; none before schema version 7, and in a store other than the default one

@@ -134,6 +134,15 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
     }
 
     @Override
+    public List<String> pausedChannels() {
+        String paused = "SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL ORDER BY channel";
+        return access().read(
+                        VIEWER,
+                        "list the paused channels",
+                        session -> session.sql().list(row -> row.getString(1), paused));
+    }
+
+    @Override
     public List<ConsumerPause> pausedConsumers() {
         return access().read(VIEWER, "list the paused consumers", Session::subscriptions).stream()
                 .flatMap(row -> row.pause().stream())

@@ -53,6 +53,7 @@ class RolesTest {
             "aggregate",
             "search",
             "consumers",
+            "pausedChannels",
             "pausedConsumers",
             "consumersByChannel",
             "affectedConsumers",

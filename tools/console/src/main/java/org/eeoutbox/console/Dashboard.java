@@ -108,6 +108,8 @@ record Dashboard(
             boolean behind = !overview.stalledConsumers().isEmpty()
                     || consumers.keySet().stream().anyMatch(troubled::contains);
             Optional<Counts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(Counts.of(channel, counted));
+            boolean stopped = own.isPresent() && own.get().status().state() == State.PAUSED;
+            boolean anyPaused = rows.stream().anyMatch(row -> row.pause().isPresent());
             groups.add(new Group(
                     channel,
                     own,
@@ -116,8 +118,8 @@ record Dashboard(
                     behind,
                     overview.stalledConsumers().stream()
                             .anyMatch(each -> each.channel().equals(channel)),
-                    own.isPresent() && isHeld(own.get().status(), rows),
-                    rows.stream().anyMatch(row -> row.pause().isPresent())));
+                    stopped && anyPaused && !overview.pausedChannels().contains(channel),
+                    anyPaused));
         });
         return new Dashboard(
                 groups,
@@ -155,13 +157,6 @@ record Dashboard(
         consumers.forEach((parking, parts) -> channels.computeIfAbsent(parts.channel(), name -> new TreeMap<>())
                 .put(parking, parts.consumer()));
         return channels;
-    }
-
-    /** The state is the same as for the channel's own pause, so only the reason shows whose it is. */
-    private static boolean isHeld(ChannelStatus status, List<Row> rows) {
-        return rows.stream()
-                .anyMatch(row ->
-                        row.pause().isPresent() && status.reason().startsWith("The consumer '" + row.consumer() + "'"));
     }
 
     private static boolean needsAttention(Channel channel) {

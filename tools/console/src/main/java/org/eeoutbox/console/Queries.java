@@ -40,6 +40,7 @@ record Queries(Backend backend) {
             Instant at,
             List<Channel> channels,
             Map<String, List<String>> consumers,
+            List<String> pausedChannels,
             List<ConsumerPause> pausedConsumers,
             List<StalledConsumer> stalledConsumers,
             List<SlowCall> slowCalls,
@@ -163,6 +164,7 @@ record Queries(Backend backend) {
                         .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
                         .toList(),
                 backend.inspection.consumersByChannel(),
+                backend.inspection.pausedChannels(),
                 backend.inspection.pausedConsumers(),
                 backend.relay.stalledConsumers(),
                 backend.relay.slowCalls(),
