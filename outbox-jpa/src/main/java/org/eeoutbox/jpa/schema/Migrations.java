@@ -3,8 +3,10 @@ package org.eeoutbox.jpa.schema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -176,6 +178,18 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     /** Says that a feature needs a version, and how to install it. */
     public static String needs(int version, String feature) {
         return feature + " needs schema version " + version + ". " + MIGRATE;
+    }
+
+    /**
+     * Whether the tables were in use before they got this version, so that a release from before it may still be running. A new
+     * installation runs all scripts within moments.
+     */
+    public static boolean wasUpgradedTo(Sql sql, int version) throws SQLException {
+        List<Instant> applied = sql.list(
+                row -> Objects.requireNonNull(sql.instant(row, "applied_at")),
+                "SELECT applied_at FROM outbox_schema WHERE version IN (1, ?) ORDER BY version",
+                version);
+        return applied.size() == 2 && applied.get(1).isAfter(applied.get(0).plusSeconds(60));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -22,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConsumerActionsTest {
 
     private static final Intent WHY = Intent.because("test");
-    private static final String STOPS = " Each node stops at its next heartbeat, and running calls finish."
-            + " Nodes of release 5 and earlier ignore the pause.";
+    private static final String STOPS = " Each node stops at its next heartbeat, and running calls finish.";
 
     private final JdbcConnectionPool pool = JdbcConnectionPool.create("jdbc:h2:mem:" + UUID.randomUUID(), "sa", "");
     private final OutboxTables tables = new OutboxTables(pool);
@@ -123,6 +123,34 @@ class ConsumerActionsTest {
                         "No node has reported a consumer 'billing' of the channel 'orders'."
                                 + " Known consumers: 'billing' of 'invoices'."));
         assertThat(paused()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "6, false", "7, false"})
+    void aPauseWarnsOfOldNodesOnlyIfTheTablesAreOlderThanPauses(int earlierVersion, boolean warns) throws SQLException {
+        report("orders", "billing", true, true, 0);
+        tables.update(
+                "UPDATE outbox_schema SET applied_at = ? WHERE version = ?",
+                now.minus(Duration.ofDays(1)),
+                earlierVersion);
+
+        assertThat(pause("billing").explanation())
+                .endsWith(STOPS + (warns ? " Nodes of release 5 and earlier ignore the pause." : ""));
+        assertThat(resume("billing").explanation()).doesNotContain("release");
+    }
+
+    @Test
+    void aConsumersPauseIsNotThatOfItsChannel() throws SQLException {
+        OutboxInspection inspection = new OperationsDatabase(
+                        pool, new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT))
+                .inspectAs("olga");
+        tables.update("INSERT INTO outbox_channel (channel, shards) VALUES ('invoices', 1)");
+        report("orders", "billing", true, false, 0);
+
+        pause("billing");
+        operations.pause("invoices", WHY);
+
+        assertThat(inspection.pausedChannels()).containsExactly("invoices");
     }
 
     private void report(String channel, String consumer, boolean local, boolean parks, int minutesAgo)

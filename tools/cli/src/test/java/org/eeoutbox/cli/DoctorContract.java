@@ -138,7 +138,10 @@ abstract class DoctorContract {
         script(estimate.replace("ROWS", "2000000"));
         assertThat(findings("retention", options))
                 .contains(
-                        "warning shop_aggregate has about 2000000", "[orders]", "[shop]", "outbox.aggregate.retention");
+                        "warning shop_aggregate has about 2000000", "[orders]", "[shop]", "outbox.aggregate.retention")
+                .doesNotContain("release");
+        script("UPDATE shop_schema SET applied_at = '2020-01-01 00:00:00' WHERE version = 1");
+        assertThat(findings("retention", options)).contains("No node of release 1 may be running.");
         register("shop", 14, Optional.of(Duration.ofDays(30)));
         assertThat(findings("retention", options)).isEmpty();
         script(estimate.replace("ROWS", "0"));

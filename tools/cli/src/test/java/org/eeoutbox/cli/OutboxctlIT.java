@@ -338,7 +338,8 @@ class OutboxctlIT {
                 + " VALUES ('orders', 'billing', FALSE, FALSE, now()), ('orders', 'shipping', FALSE, FALSE, now())");
 
         assertThat(ctl("pause", "orders", "--consumer", "billing", "--reason", "tax service", "--as", "bob").out)
-                .contains("these consumers wait too: shipping.", "Nodes of release 5 and earlier ignore the pause.");
+                .contains("these consumers wait too: shipping.")
+                .doesNotContain("release");
         assertThat(query("SELECT consumer FROM outbox_subscription WHERE paused_since IS NOT NULL"))
                 .containsExactly("billing");
         assertThat(query("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))

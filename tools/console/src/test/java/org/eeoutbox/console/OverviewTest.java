@@ -115,7 +115,7 @@ class OverviewTest extends EmbeddedConsole {
         TABLES.subscribe("orders", "shipping", true);
         Reply preview = OPERATOR.submit(press("Pause shipping on orders"), REASON);
         Reply otherTab = OPERATOR.submit(press("Pause billing on orders"), REASON);
-        assertThat(preview.text()).contains("the other consumers go on", "release 5");
+        assertThat(preview.text()).contains("the other consumers go on").doesNotContain("release");
         assertThat(paused()).isEmpty();
 
         OPERATOR.submit(preview, REASON);

@@ -67,10 +67,13 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         String idle = found.get().running()
                 ? ""
                 : " No node has reported this consumer in the last " + ConsumerTable.VALIDITY.toMinutes() + " minutes.";
+        String oldNodes = paused && Migrations.wasUpgradedTo(session.sql(), SubscriptionTable.SCHEMA_VERSION)
+                ? " Nodes of release 5 and earlier ignore the pause."
+                : "";
         return new Outcome(
                 true,
                 state + " now. " + (paused ? afterPause(found.get(), others) : afterResume(found.get(), others))
-                        + idle);
+                        + oldNodes + idle);
     }
 
     private boolean isOfChannel(Row row) {
@@ -110,8 +113,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                     others,
                     row -> !paused.isDeployedWith(row));
         }
-        return events + " Each node stops at its next heartbeat, and running calls finish."
-                + " Nodes of release 5 and earlier ignore the pause.";
+        return events + " Each node stops at its next heartbeat, and running calls finish.";
     }
 
     private static String afterResume(Row resumed, List<Row> others) {

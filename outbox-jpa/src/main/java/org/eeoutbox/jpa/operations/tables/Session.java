@@ -27,7 +27,7 @@ public final class Session {
         T in(Session session) throws SQLException;
     }
 
-    /** Longer than a relay may hold a shard. */
+    /** Well above the default {@code max-hold}. With a longer one, an action can time out, which changes nothing. */
     private static final int LOCK_TIMEOUT_SECONDS = 30;
 
     private final Sql sql;
