@@ -113,7 +113,7 @@ abstract class PauseContract extends Deployed {
     void withParkingTheOthersGoOnAndThePauseOutlastsARestart(Source source) throws SQLException {
         deploy(source, "park");
         startNode();
-        assertThat(pause("billing")).contains("the other consumers go on", "release 5");
+        assertThat(pause("billing")).contains("the other consumers go on").doesNotContain("release");
 
         place(1, 10);
         eventually(() -> find(EventState.PUBLISHED, "orders").size() == 10);
