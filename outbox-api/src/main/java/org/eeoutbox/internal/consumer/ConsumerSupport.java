@@ -10,7 +10,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.jspecify.annotations.NullMarked;
 
-/** What the relay's dispatcher needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
+/** What the delivery to consumers needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
 @NullMarked
 public interface ConsumerSupport {
 

@@ -145,7 +145,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
     }
 
     /** Whether Reactive Messaging could not serve the method, whatever its connector delivers. */
-    boolean needsDispatcher() {
+    boolean needsTypedDelivery() {
         if (payloads().size() < method.getParameterCount()) {
             return true;
         }

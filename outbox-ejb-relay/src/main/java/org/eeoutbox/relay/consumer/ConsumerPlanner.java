@@ -108,7 +108,7 @@ public final class ConsumerPlanner {
         if (ofOutbox.contains(channel)) {
             return Optional.of(Source.LOCAL);
         }
-        if (facts.methodsOf(channel).stream().anyMatch(ConsumerMethod::needsDispatcher)) {
+        if (facts.methodsOf(channel).stream().anyMatch(ConsumerMethod::needsTypedDelivery)) {
             throw problem(
                     channel,
                     "would receive nothing: no @Outboxed event names that channel, and '" + incoming.prefix()
@@ -140,7 +140,7 @@ public final class ConsumerPlanner {
         return (callable && reader.isDirect(incoming))
                 // With bridges and overridden methods, since a channel that changes hands would change its group.
                 || (callable ? facts.declarationsOf(channel) : methods)
-                        .stream().anyMatch(ConsumerMethod::needsDispatcher)
+                        .stream().anyMatch(ConsumerMethod::needsTypedDelivery)
                 || (raw
                         && !facts.convertsPayloads()
                         && methods.stream().anyMatch(ConsumerMethod::takesApplicationClass));

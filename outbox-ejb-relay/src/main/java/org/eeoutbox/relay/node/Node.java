@@ -43,7 +43,7 @@ public final class Node {
     /** Empty on a node that only stores events. */
     private final Optional<Publishing> publishing;
 
-    /** That of the relay, or else that of following an external reader. */
+    /** Decides when to poll next: the outbox table, or an external reader's slot. */
     private final Pace pace;
 
     private final Optional<NodeMetrics> metrics;
