@@ -216,7 +216,7 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void holdEnded(ShardId shard, int unanswered) {
-        limited(RelayLog.HOLD_ENDED, shard.channel(), channel(shard.channel()), unanswered, shard.shard());
+        limited(RelayLog.HOLD_ENDED, shard.channel(), channel(shard.channel()), LogText.count(unanswered, "event"), shard.shard());
     }
 
     @Override

@@ -153,6 +153,24 @@ class ConsumerActionsTest {
         assertThat(inspection.pausedChannels()).containsExactly("invoices");
     }
 
+    @Test
+    void resumingAChannelNamesItsPausedConsumersThatPark() throws SQLException {
+        for (String consumer : List.of("audit", "billing", "shipping")) {
+            report("orders", consumer, true, true, 0);
+        }
+        report("invoices", "mail", true, true, 0);
+        pause("audit");
+        pause("billing");
+        operations.pauseConsumer("invoices", "mail", WHY);
+
+        assertThat(operations.resume("orders", WHY))
+                .isEqualTo(new Outcome(
+                        false,
+                        "The channel 'orders' is not paused; nothing changed."
+                                + " Its paused consumers have to be resumed by their names: audit, billing."));
+        assertThat(paused()).hasSize(3);
+    }
+
     private void report(String channel, String consumer, boolean local, boolean parks, int minutesAgo)
             throws SQLException {
         tables.update(

@@ -42,6 +42,15 @@ public final class StoreActions {
             return state + "; nothing changed. Its events wait for the paused consumer '" + pause.consumer()
                     + "', which has to be resumed by its name.";
         }
+        List<String> paused = session.subscriptions().stream()
+                .flatMap(row -> row.pause().stream())
+                .filter(each -> each.channel().equals(channel))
+                .map(ConsumerPause::consumer)
+                .toList();
+        if (!paused.isEmpty()) {
+            return state + "; nothing changed. Its paused consumers have to be resumed by their names: "
+                    + String.join(", ", paused) + ".";
+        }
         List<String> channels = session.channels();
         return channels.contains(channel)
                 ? state + "; nothing changed."
