@@ -15,4 +15,9 @@ class PostgreSqlNamedTablesIT extends PostgreSqlOutboxStoreIT {
     DataSource ofRelay() {
         return dataSource();
     }
+
+    @Override
+    DataSource withoutTheSequence() {
+        return visitorOf("Order");
+    }
 }

@@ -98,7 +98,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     @Test
     void theRelaysRoleSeesOtherClientsCommitsAndTheirEvents() {
         OutboxStore store = new JdbcOutboxStore(ofRelay(), schema(), 8, true);
-        String draw = names().in("SELECT nextval('outbox_position'), pg_current_xact_id()");
+        String draw = "SELECT nextval('outbox_position'), pg_current_xact_id()";
         texts(draw);
         OutboxStore.Counters before = store.counters().orElseThrow();
 
@@ -113,8 +113,21 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     @Test
     void aRoleThatCannotReadTheSequenceGetsNoCountersAndNoError() {
-        assertThat(new JdbcOutboxStore(postgres.as("outbox_eraser"), schema(), 8, true).counters())
+        assertThat(new JdbcOutboxStore(withoutTheSequence(), schema(), 8, true).counters())
                 .isEmpty();
+    }
+
+    DataSource withoutTheSequence() {
+        return postgres.as("outbox_eraser");
+    }
+
+    /** A user with no privilege but to use the schema. */
+    static DataSource visitorOf(String schema) {
+        DatabaseServer.execute(
+                postgres.superuser(),
+                "CREATE ROLE visitor LOGIN",
+                "GRANT USAGE ON SCHEMA \"" + schema + "\" TO visitor");
+        return postgres.embedded().getDatabase("visitor", "postgres");
     }
 
     /** A dump that was restored says the same of its age. */

@@ -15,4 +15,9 @@ class PostgreSqlOwnSchemaIT extends PostgreSqlOutboxStoreIT {
     DataSource ofRelay() {
         return dataSource();
     }
+
+    @Override
+    DataSource withoutTheSequence() {
+        return visitorOf("Sales");
+    }
 }
