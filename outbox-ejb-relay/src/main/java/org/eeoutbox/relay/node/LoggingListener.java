@@ -216,7 +216,12 @@ final class LoggingListener implements RelayListener {
 
     @Override
     public void holdEnded(ShardId shard, int unanswered) {
-        limited(RelayLog.HOLD_ENDED, shard.channel(), channel(shard.channel()), LogText.count(unanswered, "event"), shard.shard());
+        limited(
+                RelayLog.HOLD_ENDED,
+                shard.channel(),
+                channel(shard.channel()),
+                LogText.count(unanswered, "event"),
+                shard.shard());
     }
 
     @Override

@@ -87,7 +87,8 @@ class DeployIT {
         "1.0, https://maven.example.org, such as releases::https://maven.example.org"
     })
     void aMistakeIsRefusedWithItsFix(String version, String repository, String error) {
-        String script = GettingStarted.CHECKOUT.resolve("bin/deploy").toAbsolutePath().toString();
+        String script =
+                GettingStarted.CHECKOUT.resolve("bin/deploy").toAbsolutePath().toString();
 
         assertThatThrownBy(() -> Command.run(directory, List.of(script, version, repository)))
                 .hasMessageContaining(error);
