@@ -147,6 +147,12 @@ class PublishedArtifactsIT {
                         .isDirectoryContaining("glob:**-javadoc.jar"));
     }
 
+    /** The jars of a release are larger than those of other builds, since each has the licence. */
+    @Test
+    void theTutorialsWarStaysUnderThreeMegabytes() throws Exception {
+        assertThat(Files.size(build(installed, pom -> pom))).isLessThan(3_000_000);
+    }
+
     @Test
     void onPayaraMicroFromTheInstalledClone() throws Exception {
         assertDeliversLocallyThenToKafka(Server.PAYARA_MICRO, Server.PAYARA_MICRO, "outbox-starter-payara");
@@ -213,7 +219,6 @@ class PublishedArtifactsIT {
     private static void assertDeliversLocallyThenToKafka(Server plain, Server withMessaging, String messagingStarter)
             throws Exception {
         Path local = build(installed, pom -> pom);
-        assertThat(Files.size(local)).isLessThan(3_000_000);
         plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
         String dependencies = GettingStarted.blocks(GettingStarted.page(), "xml").stream()

@@ -105,13 +105,27 @@ class QuarkusExampleIT {
         assertThatThrownBy(() -> project.maven("package", "-DskipTests")).hasMessageContaining(error);
     }
 
+    /** Quarkus finds this before the outbox does. */
     @Test
-    void anApplicationWithOnlyANamedUnitIsRefusedByName() throws IOException {
+    void anApplicationWithOnlyANamedDataSourceIsToldToConfigureTheDefaultOne() throws IOException {
         QuarkusProject project = QuarkusProject.copyOf(EXAMPLE);
         project.write("src/main/resources/application.properties", """
                 quarkus.datasource.shop.db-kind=h2
                 quarkus.hibernate-orm.shop.datasource=shop
                 quarkus.hibernate-orm.shop.packages=shop
+                """);
+
+        assertThatThrownBy(() -> project.maven("package", "-DskipTests"))
+                .hasMessageContainingAll("org.eeoutbox.jpa.EventRow", "configure datasource '<default>'");
+    }
+
+    @Test
+    void aUnitOfPersistenceXmlIsRefusedByName() throws IOException {
+        QuarkusProject project = QuarkusProject.copyOf(EXAMPLE);
+        project.write("src/main/resources/META-INF/persistence.xml", """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="shop" transaction-type="JTA"/>
+                </persistence>
                 """);
 
         assertThatThrownBy(() -> project.maven("package", "-DskipTests"))
