@@ -108,6 +108,20 @@ public class TemplateMethodTest {
 
         @ApplicationScoped
         public static class OfBooking extends Booking {}
+
+        @Idempotent("refunding")
+        public abstract static class Refunding {
+            public void refund(@EventId String id) {
+                apply(id);
+            }
+
+            protected void apply(@EventId String id) {
+                Effects.add(id);
+            }
+        }
+
+        @ApplicationScoped
+        public static class OfRefunding extends Refunding {}
     }
 
     @Inject
@@ -115,6 +129,9 @@ public class TemplateMethodTest {
 
     @Inject
     App.OfBooking booking;
+
+    @Inject
+    App.OfRefunding refunding;
 
     @Inject
     App.OfTemplate template;
@@ -130,6 +147,14 @@ public class TemplateMethodTest {
         outbox.redeliver();
 
         assertThat(Effects.all()).containsExactlyInAnyOrder("template", "steps", "defaults");
+    }
+
+    @Test
+    void aProtectedStepThatTakesTheIdIsNoSecondConsumer() {
+        refunding.refund("18");
+        refunding.refund("18");
+
+        assertThat(Effects.all()).containsExactly("18");
     }
 
     @Test
