@@ -55,8 +55,7 @@ public final class Deployments implements AutoCloseable {
         applications.forEach((context, archive) -> builder.deploy(export(archive, directory, context), "/"));
         Deployments deployments = new Deployments(builder.start());
         try {
-            await().atMost(BOOT.plusSeconds(20L * applications.size()))
-                    .until(() -> deployments.log().contains(") ready in "));
+            await().atMost(BOOT).until(() -> deployments.log().contains(") ready in "));
             return deployments;
         } catch (RuntimeException e) {
             deployments.close();
