@@ -64,7 +64,7 @@ public enum RelayLog implements LogMessage {
     HOLD_ENDED(
             213,
             Level.WARNING,
-            "Channel %s has not acked %s of shard %s in time; they and their successors "
+            "Channel %s has not acked %s of shard %s in time; the affected aggregates "
                     + "wait. Check that the broker is running, is not overloaded, and has the configured "
                     + "address. On a local channel, look for a slow consumer.%s"),
     /** A duplicate is likely. */

@@ -110,7 +110,7 @@ class LoggingListenerTest {
                         "OUTBOX-220 The relay cannot use the outbox tables and keeps trying:"
                                 + " java.lang.IllegalStateException: away",
                         "OUTBOX-213 Channel 'orders' has not acked 500 events of shard 3"
-                                + " in time; they and their successors wait. Check that the broker is running,"
+                                + " in time; the affected aggregates wait. Check that the broker is running,"
                                 + " is not overloaded, and has the configured address. On a local channel, look for a slow consumer.",
                         "OUTBOX-212 Channel 'orders' is available again.",
                         "OUTBOX-221 The relay can use the outbox tables again.");
