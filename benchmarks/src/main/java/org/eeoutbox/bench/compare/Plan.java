@@ -59,7 +59,7 @@ record Plan(
      */
     record Stress(int steps, int stepSeconds, int seconds, int after) {}
 
-    /** Takes over an hour on two cores. */
+    /** Takes about two hours on two cores. */
     static Plan full(int rounds) {
         return new Plan(
                 4,
