@@ -55,6 +55,7 @@ class DefaultRouterIT {
             "org.eeoutbox.jpa.store.Schema",
             "org.eeoutbox.relay.engine.Relay",
             "org.eeoutbox.kafka.OutboxKafkaConnector",
+            "org.eeoutbox.internal.support.ReceiveLoop",
             "com.github.f4b6a3.uuid.UuidCreator",
             "org.eclipse.microprofile.reactive.messaging.Incoming",
             "org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams",
