@@ -49,13 +49,12 @@ class DefaultRouterIT {
             outbox.consumer.converted.id-header=id
             """;
 
-    /** A class from each jar of outbox-starter-local and outbox-kafka. */
+    /** A class from each jar of outbox-starter-local and outbox-kafka, apart from the connectors' shared one. */
     private static final List<String> LIBRARIES = List.of(
             "org.eeoutbox.Idempotent",
             "org.eeoutbox.jpa.store.Schema",
             "org.eeoutbox.relay.engine.Relay",
             "org.eeoutbox.kafka.OutboxKafkaConnector",
-            "org.eeoutbox.internal.support.ReceiveLoop",
             "com.github.f4b6a3.uuid.UuidCreator",
             "org.eclipse.microprofile.reactive.messaging.Incoming",
             "org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams",
@@ -216,6 +215,7 @@ class DefaultRouterIT {
     private PayaraMicro consumer(Postgres postgres, KafkaBroker kafka) throws IOException {
         War war = War.create(directory.resolve("billing.war"))
                 .withClass(Billing.class)
+                .withLibrary(Classpath.connectorSupport())
                 .withResource("META-INF/persistence.xml", UNIT)
                 .withResource("META-INF/outbox-orm.xml", mapping())
                 .withResource("META-INF/microprofile-config.properties", CONFIG.formatted(kafka.bootstrapServers()));
