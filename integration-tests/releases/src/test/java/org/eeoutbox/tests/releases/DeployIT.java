@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.tests.quickstart.GettingStarted;
@@ -61,24 +59,15 @@ class DeployIT {
 
     /** The tutorial's project, whose only source of the outbox is a repository that serves no snapshots. */
     private Path shopUsing(Path repository) throws IOException {
-        Path project = directory.resolve("shop");
         String releases = """
                 <repositories><repository>
                   <id>releases</id><url>%s</url><snapshots><enabled>false</enabled></snapshots>
                 </repository></repositories>
                 """.formatted(repository.toUri());
-        for (Map.Entry<String, String> file : GettingStarted.files().entrySet()) {
-            if (!file.getKey().startsWith("src/test/")) {
-                Path path = project.resolve(file.getKey());
-                Files.createDirectories(path.getParent());
-                Files.writeString(
-                        path,
-                        file.getValue()
-                                .replace(System.getProperty("outbox.tests.version"), VERSION)
-                                .replace("<build>", releases + "<build>"));
-            }
-        }
-        return project;
+        return TutorialProject.create(
+                directory,
+                pom -> pom.replace(System.getProperty("outbox.tests.version"), VERSION)
+                        .replace("<build>", releases + "<build>"));
     }
 
     @ParameterizedTest

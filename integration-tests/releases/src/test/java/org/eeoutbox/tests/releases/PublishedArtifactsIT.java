@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -187,7 +186,8 @@ class PublishedArtifactsIT {
     @Test
     void theTestKitIsOneMoreDependency() throws Exception {
         String kit = GettingStarted.testKit();
-        Path project = create(pom -> pom.replace("</dependencies>", kit + "</dependencies>"));
+        Path project =
+                TutorialProject.create(directory, pom -> pom.replace("</dependencies>", kit + "</dependencies>"));
         Files.copy(
                 Path.of("src/test/resources/OrdersTest.java.txt"),
                 Files.createDirectories(project.resolve("src/test/java/shop")).resolve("OrdersTest.java"));
@@ -254,22 +254,8 @@ class PublishedArtifactsIT {
         }
     }
 
-    /** Creates the files of getting started, which {@link SamplesTest} compares with the quickstart, in an empty folder. */
-    private static Path create(UnaryOperator<String> editPom) throws IOException {
-        Path project = Files.createTempDirectory(directory, "shop");
-        for (Map.Entry<String, String> file : GettingStarted.files().entrySet()) {
-            if (file.getKey().startsWith("src/test/")) {
-                continue;
-            }
-            Path path = project.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, path.endsWith("pom.xml") ? editPom.apply(file.getValue()) : file.getValue());
-        }
-        return project;
-    }
-
     private static Path build(Maven maven, UnaryOperator<String> editPom) throws Exception {
-        Path project = create(editPom);
+        Path project = TutorialProject.create(directory, editPom);
         maven.run(project, "package");
         return project.resolve("target/shop.war");
     }
