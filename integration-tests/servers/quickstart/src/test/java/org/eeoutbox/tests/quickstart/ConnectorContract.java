@@ -22,7 +22,7 @@ abstract class ConnectorContract {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** Adds the connector's jars. */
+    /** Adds the connector's jars, in place of those that the WAR already has. */
     abstract War withConnector(War war) throws IOException;
 
     /** The lines that configure the channel {@code orders}. */
@@ -64,8 +64,7 @@ abstract class ConnectorContract {
         for (Class<?> type : List.of(Billing.class, Invoice.class, OrderPlaced.class, Orders.class, Shop.class)) {
             war.withClass(type);
         }
-        return withConnector(war)
-                .withLibrariesOf(GettingStarted.WAR, libraries)
+        return withConnector(war.withLibrariesOf(GettingStarted.WAR, libraries))
                 .withResource(
                         "META-INF/persistence.xml",
                         GettingStarted.files().get("src/main/resources/META-INF/persistence.xml"))
