@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.eeoutbox.internal.relay.RelayStatus.Channel;
 import org.eeoutbox.internal.relay.RelayStatus.Sample;
 import org.junit.jupiter.api.Test;
@@ -80,12 +81,15 @@ class SickConsumerPagesTest extends EmbeddedConsole {
         TABLES.subscribe("refunds", "mail", false);
         TABLES.subscribe("refunds", "audit", false);
         TABLES.sql("UPDATE outbox_subscription SET is_local = FALSE");
+        Supplier<String> audit = () -> VIEWER.get("")
+                .html()
+                .expectFirst(".consumer:has(th:contains(audit))")
+                .text();
+        String waiting = "waits while another consumer of its application is paused";
+        assertThat(audit.get()).doesNotContain(waiting);
+
         TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW() WHERE consumer = 'mail'");
 
-        assertThat(VIEWER.get("")
-                        .html()
-                        .select(".consumer:has(th:contains(audit))")
-                        .text())
-                .contains("waits while another consumer of its application is paused");
+        assertThat(audit.get()).contains(waiting);
     }
 }
