@@ -160,8 +160,12 @@ final class ClaimSizer {
         return acksWhenStalled != NOT_STALLED || channel.inTrouble();
     }
 
+    /**
+     * A diverted consumer's calls may never return, so their events do not count, or they could fill a small batch size. Each worker
+     * allows for all of them, since the destination does not know whose they are.
+     */
     private int room() {
-        return maxEvents - ledger.events();
+        return maxEvents - Math.max(0, ledger.events() - channel.destination().callsApart());
     }
 
     private long now() {

@@ -84,6 +84,11 @@ public interface Destination {
         return false;
     }
 
+    /** How many calls of diverted consumers are running on threads of their own. Must not block. */
+    default int callsApart() {
+        return 0;
+    }
+
     /** What a tracked send is doing, for operators. */
     default String progress(OutboxEvent event) {
         return "";

@@ -151,8 +151,12 @@ public final class LocalDestination implements Destination {
     @Override
     public boolean isBackedUp() {
         boolean ofCopies = !shared.consumers().batches();
-        return shared.source().hasDeferredJobs()
-                || (ofCopies && shared.scheduler().hasCallsApart());
+        return shared.source().hasDeferredJobs() || (ofCopies && callsApart() > 0);
+    }
+
+    @Override
+    public int callsApart() {
+        return shared.scheduler().callsApart();
     }
 
     @Override

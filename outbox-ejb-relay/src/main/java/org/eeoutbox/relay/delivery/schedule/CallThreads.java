@@ -70,8 +70,8 @@ public final class CallThreads {
     }
 
     /** Needs no lock. */
-    boolean hasCallsApart() {
-        return apart > 0;
+    int apart() {
+        return apart;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only under the lock.

@@ -200,9 +200,9 @@ public final class Scheduler {
         return describe(run -> run.has(job)).stream().findFirst();
     }
 
-    /** Whether a consumer's trouble has made some calls leave the channel's threads. */
-    public boolean hasCallsApart() {
-        return threads.hasCallsApart();
+    /** How many calls have left the channel's threads because of their consumer's trouble. */
+    public int callsApart() {
+        return threads.apart();
     }
 
     /** Whether the job waits until its consumer can take a call. */

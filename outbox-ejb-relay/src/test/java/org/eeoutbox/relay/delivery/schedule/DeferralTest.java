@@ -102,11 +102,12 @@ class DeferralTest {
         assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(0, 1);
         assertThat(List.of(copies.hasDeferredJobs(), events.hasDeferredJobs())).containsExactly(true, false);
         assertThat(runs).hasValue(2);
-        assertThat(scheduler.hasCallsApart()).isTrue();
+        assertThat(scheduler.callsApart()).isOne();
         gate.release(2);
         eventually(() -> steps.contains("2 GRANTED") && steps.contains("1 GRANTED"));
         assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(1, 1);
-        assertThat(copies.hasDeferredJobs() || scheduler.hasCallsApart()).isFalse();
+        assertThat(copies.hasDeferredJobs()).isFalse();
+        assertThat(scheduler.callsApart()).isZero();
         assertThat(steps).contains("apart false").doesNotContain("slow");
     }
 
