@@ -60,14 +60,15 @@ class SmallRelayBatchTest extends SickConsumerCase {
         };
         List<String> all = aggregates("a", 6);
         fire("refunds", all, 1);
-        passTimeUntil(SLOW_AFTER, () -> RUNNING.get() >= 2);
-
-        for (int calls = 3; calls <= all.size(); calls++) {
+        // Their claims have ended, so only the batch size keeps the workers from claiming again.
+        passTimeUntil(
+                SLOW_AFTER,
+                () -> Effects.strings("SELECT id FROM outbox_waiting WHERE reason = 'running'")
+                                .size()
+                        >= 2);
+        for (int round = 0; round < 3; round++) {
             nodes.advance(SLOW_AFTER);
             node.awaitWatchdog();
-            int next = calls;
-            answer.release();
-            passTimeUntil(SLOW_AFTER, () -> CALLS.size() >= next);
         }
 
         recover();
