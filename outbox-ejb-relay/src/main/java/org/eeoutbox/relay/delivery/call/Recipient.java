@@ -228,8 +228,7 @@ public final class Recipient {
         if (thrown == null) {
             turn.succeeded();
         } else {
-            failed(call, thrown);
-            turn.failed();
+            turn.failedAfterParking(failed(call, thrown));
         }
         return false;
     }

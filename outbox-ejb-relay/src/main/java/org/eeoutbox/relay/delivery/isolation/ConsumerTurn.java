@@ -153,6 +153,14 @@ public final class ConsumerTurn implements CallTerms {
         isolation.failed(tenant(), isRetry(), nanos);
     }
 
+    /** Notes the failure of a call whose event was parked while it ran. */
+    public void failedAfterParking(Failure failure) {
+        failed();
+        if (failure.kind() == Kind.FAILED) {
+            isolation.countFailure(tenant(), aggregate(), /* retry= */ false, nanos);
+        }
+    }
+
     /** Notes a failure, and returns its verdict, or one that uses no attempt. */
     public CallVerdict failed(CallVerdict verdict, Entry entry) {
         Failure failure = CallVerdict.failureOf(verdict).orElseThrow();
