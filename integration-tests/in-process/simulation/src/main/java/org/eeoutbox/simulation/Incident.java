@@ -180,13 +180,17 @@ final class Incident {
     /** Without an operator, the consumer must get its events directly again. */
     private void watchRecovery(Consumer consumer) {
         skipWhenIdle();
-        world.tables().unpublished().stream().filter(Incident::waitsForBreaker).forEach(world.tables()::makeDue);
+        endBreakersWait(world.tables().unpublished());
         watchDirectCalls(consumer, false, parked -> skipWhenIdle());
     }
 
     private void skipWhenIdle() {
         linger(Drain.DEADLINE, () -> !world.history().hasOpenCall());
         world.conditions().skip(LONGEST_DIVERSION);
+    }
+
+    private void endBreakersWait(List<Row> rows) {
+        rows.stream().filter(Incident::waitsForBreaker).forEach(world.tables()::makeDue);
     }
 
     private static boolean waitsForBreaker(Row row) {
@@ -218,7 +222,13 @@ final class Incident {
     private void awaitQuarantine(List<Event> poisoned) {
         for (Event event : poisoned) {
             await(
-                    () -> rowsOf(event).stream().anyMatch(Row::isQuarantined),
+                    () -> {
+                        List<Row> rows = rowsOf(event);
+                        // A node that has had no success yet keeps its breaker open, and postpones the row for up to 30
+                        // s whenever it claims it.
+                        endBreakersWait(rows);
+                        return rows.stream().anyMatch(Row::isQuarantined);
+                    },
                     () -> Progress.notQuarantined(event, rowsOf(event)));
         }
         poisoned.forEach(world.calls()::fix);
