@@ -219,13 +219,12 @@ final class Incident {
                 .toList();
     }
 
+    /** A node without a success since the outage keeps its breaker open, and postpones a row for up to 30 s at each claim. */
     private void awaitQuarantine(List<Event> poisoned) {
         for (Event event : poisoned) {
             await(
                     () -> {
                         List<Row> rows = rowsOf(event);
-                        // A node that has had no success yet keeps its breaker open, and postpones the row for up to 30
-                        // s whenever it claims it.
                         endBreakersWait(rows);
                         return rows.stream().anyMatch(Row::isQuarantined);
                     },
