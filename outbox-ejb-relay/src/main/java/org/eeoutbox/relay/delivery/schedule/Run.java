@@ -195,7 +195,12 @@ final class Run {
 
     /** Whether the call has not returned a second after its interrupt, which a blocking socket read ignores. */
     boolean ignoresInterrupt(long now) {
-        return call != null && interrupted && !abandoned && now - interruptedAt >= ABANDON_NANOS;
+        return !abandoned && hasOutlastedInterrupt(now);
+    }
+
+    /** The same, also if its job has already gone on. */
+    boolean hasOutlastedInterrupt(long now) {
+        return call != null && interrupted && now - interruptedAt >= ABANDON_NANOS;
     }
 
     /** Whether its job has gone on without a call of the same method with the same event, which must not be overtaken. */

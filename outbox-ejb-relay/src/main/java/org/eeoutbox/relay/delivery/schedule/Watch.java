@@ -27,11 +27,11 @@ public interface Watch {
         GRANTED,
         /** The job was cancelled, its batch is overdue, or the application is stopping. */
         WITHDRAWN,
-        /** The same call has timed out on another thread, and has not returned. */
+        /** The same call has timed out on another thread, and has not returned within a second. */
         STILL_RUNNING,
         /** The same call is still running in a batch that was aborted, but has not timed out. */
         STILL_IN_BATCH,
-        /** The same call was {@linkplain CallTerms#isLeftBehind left behind}, and has neither returned nor timed out. */
+        /** The same call was {@linkplain CallTerms#isLeftBehind left behind}, and has neither returned nor ignored an interrupt. */
         STILL_BEHIND,
         /** The consumer has as many slow calls as its threads or the pool allow. */
         NO_ROOM

@@ -43,7 +43,7 @@ final class Watchdog {
                 if (other.group != null) {
                     return hasTimedOut(other, now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_IN_BATCH;
                 }
-                return other.isGivenUp() ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
+                return other.hasOutlastedInterrupt(now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
             }
         }
         return Watch.Admission.GRANTED;
