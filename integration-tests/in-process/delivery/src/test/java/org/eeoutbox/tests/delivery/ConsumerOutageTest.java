@@ -47,10 +47,6 @@ class ConsumerOutageTest extends SickConsumerCase {
         };
     }
 
-    private static List<String> waiting(String columns, String condition) {
-        return Effects.strings("SELECT " + columns + " FROM outbox_waiting WHERE " + condition);
-    }
-
     @Test
     void anOutageThatOutlastsAllAttemptsQuarantinesNothingAndDrainsInOrder() {
         goDown();

@@ -208,8 +208,7 @@ class DiversionTest extends SickConsumerCase {
     }
 
     private static int waiting(String condition) {
-        return Effects.strings("SELECT id FROM outbox_waiting WHERE " + condition)
-                .size();
+        return waiting("id", condition).size();
     }
 
     @Test

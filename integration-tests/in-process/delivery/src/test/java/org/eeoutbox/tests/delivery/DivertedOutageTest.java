@@ -44,9 +44,7 @@ class DivertedOutageTest extends SickConsumerCase {
         List<String> quick = aggregates("quick", 5);
         fire("orders", quick, 1);
         eventually()
-                .until(() -> Effects.strings("SELECT id FROM outbox_waiting WHERE reason = 'retry' AND attempts = 1")
-                                .size()
-                        == quick.size());
+                .until(() -> waiting("id", "reason = 'retry' AND attempts = 1").size() == quick.size());
         fire("orders", List.of("slow"), 1);
         eventually().until(timeouts::hasQueuedThreads);
         nodes.advance(SLOW_AFTER);

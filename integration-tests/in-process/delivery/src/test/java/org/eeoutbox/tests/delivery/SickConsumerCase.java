@@ -61,6 +61,10 @@ abstract class SickConsumerCase {
         outbox.inTransaction(() -> SickConsumers.append(appender, channel, aggregates, sequence));
     }
 
+    static List<String> waiting(String columns, String condition) {
+        return Effects.strings("SELECT " + columns + " FROM outbox_waiting WHERE " + condition);
+    }
+
     void awaitShipped(List<String> events) {
         eventually().untilAsserted(() -> assertThat(shipped()).containsAll(events));
     }

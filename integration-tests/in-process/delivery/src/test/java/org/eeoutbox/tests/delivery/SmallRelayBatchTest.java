@@ -61,11 +61,7 @@ class SmallRelayBatchTest extends SickConsumerCase {
         List<String> all = aggregates("a", 6);
         fire("refunds", all, 1);
         // Their claims have ended, so only the batch size keeps the workers from claiming again.
-        passTimeUntil(
-                SLOW_AFTER,
-                () -> Effects.strings("SELECT id FROM outbox_waiting WHERE reason = 'running'")
-                                .size()
-                        >= 2);
+        passTimeUntil(SLOW_AFTER, () -> waiting("id", "reason = 'running'").size() >= 2);
         for (int round = 0; round < 3; round++) {
             nodes.advance(SLOW_AFTER);
             node.awaitWatchdog();
