@@ -31,6 +31,7 @@ class ReleasedWarIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
+    /** Release 7 has the classes and configuration of release 6. */
     @ParameterizedTest
     @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92", "fa31292d"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
@@ -71,7 +72,7 @@ class ReleasedWarIT {
         }
     }
 
-    /** Release 6 has the classes and configuration of release 5. */
+    /** Releases 6 and 7 have the classes and configuration of release 5. */
     @ParameterizedTest
     @ValueSource(strings = {"281f6ca3", "b5f81a92"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
