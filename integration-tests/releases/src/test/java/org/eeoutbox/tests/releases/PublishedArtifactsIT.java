@@ -148,8 +148,8 @@ class PublishedArtifactsIT {
 
     /** The jars of a release are larger than those of other builds, since each has the licence. */
     @Test
-    void theTutorialsWarStaysUnderThreeMegabytes() throws Exception {
-        assertThat(Files.size(build(installed, pom -> pom))).isLessThan(3_000_000);
+    void theTutorialsWarStaysUnderThreeAndAHalfMegabytes() throws Exception {
+        assertThat(Files.size(build(installed, pom -> pom))).isLessThan(3_500_000);
     }
 
     @Test

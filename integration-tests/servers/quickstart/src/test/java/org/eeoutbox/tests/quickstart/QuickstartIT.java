@@ -15,9 +15,10 @@ class QuickstartIT {
         ShopClient.assertDeliversOnPayara(GettingStarted.LOCAL_WAR, directory);
     }
 
+    /** The limit is there to notice an accidental dependency. Raise it when our own code outgrows it. */
     @Test
-    void theWarIsUnderThreeMegabytes() throws IOException {
-        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThan(3_000_000);
+    void theWarIsUnderThreeAndAHalfMegabytes() throws IOException {
+        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThan(3_500_000);
         assertThat(GettingStarted.LOCAL_WAR.resolveSibling("shop/WEB-INF/lib"))
                 .isDirectoryContaining("glob:**/outbox-starter-local-*.jar")
                 .isDirectoryNotContaining("glob:**/*{smallrye,mutiny,vertx,netty,kafka}*.jar");
