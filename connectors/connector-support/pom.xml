@@ -14,7 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.connector.support</automatic.module.name>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.jms</automatic.module.name>
     <it.smoke>ArtemisIT, ReceiverIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

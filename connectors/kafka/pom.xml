@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.kafka</automatic.module.name>
     <it.smoke>PipelineOrderIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
       RabbitConnectorIT#aConsumerGetsWhatWasPublished*+aStreamIsRefused*+aDeletedExchange*+reject*,
       RabbitContractIT#anUnroutableEvent*+oversizedEventsCostOthers*
     </it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

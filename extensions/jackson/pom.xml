@@ -14,7 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.jackson</automatic.module.name>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
       FollowerIT#theOrderIsThatOfTheCommits*+aBatchThatIsNotTaken*+aKilledSender*+aCrashOfTheServer*,
       SlotIT#aSlotThatIsDropped*+theAdvisedStatements*
     </it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

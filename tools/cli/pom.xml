@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.cli</automatic.module.name>
     <it.smoke>RunnableJarIT, OutboxctlMySqlIT, DoctorPostgreSqlIT, RunbookIT, UpgradePagesIT, EraseCommandIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
     <!-- What Selenium needs; the console itself does not use it. -->
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <it.smoke>PrivilegeNoticeIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

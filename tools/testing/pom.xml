@@ -17,7 +17,7 @@
     <agroal.version>2.8</agroal.version>
     <javadoc.lint>all</javadoc.lint>
     <it.smoke>*IT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

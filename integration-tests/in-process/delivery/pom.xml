@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.tests.delivery</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <it.smoke>*IT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

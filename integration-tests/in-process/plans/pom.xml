@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.plans</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>SimulationIT</it.default>
     <it.smoke>RoundTripsIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

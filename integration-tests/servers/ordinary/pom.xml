@@ -15,8 +15,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <it.default>PayaraIT</it.default>
-    <it.smoke>WildFlyIT</it.smoke>
+    <it.smoke>PayaraIT, WildFlyIT</it.smoke>
   </properties>
 
   <dependencies>

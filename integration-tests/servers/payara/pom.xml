@@ -19,7 +19,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>DeliveryIT</it.default>
     <it.smoke>CaptureIT, InboxIT</it.smoke>
-    <unit.default>true</unit.default>
+    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -5,13 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eeoutbox.simulation.host.Databases.Product;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationIT {
 
+    private static final int FIRST_SEEDS = 4 * Deployments.SEEDS_EACH;
+
     @Test
+    void consumingKeepsItsPromisesInTheFirstSeeds() throws Exception {
+        assertThat(failures(Product.H2, 0, FIRST_SEEDS)).isEmpty();
+    }
+
+    @Test
+    @Tag("smoke")
     void consumingKeepsItsPromisesOnH2() throws Exception {
-        assertThat(failures(Product.H2, 0, Deployments.DEFAULT_SEEDS)).isEmpty();
+        int remaining = Deployments.DEFAULT_SEEDS - FIRST_SEEDS;
+        assertThat(failures(Product.H2, FIRST_SEEDS, remaining)).isEmpty();
     }
 
     static List<String> failures(Product db, long from, int seeds) throws Exception {
