@@ -121,21 +121,23 @@ record Invocations(Facts facts) {
     }
 
     /**
-     * Whether a direct call can have been so slow that its event went on without it, before the consumer's next call. Another
-     * node then does not know how it has ended, and neither does the original if the consumer is no longer diverted.
+     * Whether a direct call or invocation was so slow that its event can have gone on without it. Another node then does not know how it
+     * has ended, and neither does the original if the consumer is no longer diverted. The node's clock also runs just before and after
+     * the invocation, so half of the limit is enough.
      */
-    boolean mayHaveBeenLeftBehind(Step call, Step next) {
-        Step first = facts.history()
-                .where(step -> step.isAbout(requireNonNull(call.event)))
-                .get(0);
-        return !call.fromCopy
-                && requireNonNull(call.consumer).hasInbox()
-                && facts.rules()
-                        .divertsAfter()
-                        .filter(limit -> Duration.between(first.startedAt, next.startedAt)
-                                        .compareTo(limit)
-                                >= 0)
-                        .isPresent();
+    boolean mayHaveBeenLeftBehind(Step call) {
+        Duration limit = facts.rules().divertsAfter().orElse(null);
+        if (limit == null || call.fromCopy || !requireNonNull(call.consumer).hasInbox()) {
+            return false;
+        }
+        Step invocation = facts
+                .history()
+                .where(step -> step.kind == Kind.INVOKE && step.thread == call.thread && step.covers(call.start))
+                .stream()
+                .findFirst()
+                .orElse(call);
+        return !invocation.startedAt.plus(limit.dividedBy(2)).isAfter(invocation.endedAt)
+                || facts.history().has(step -> step.kind == Kind.TIME_PASSES && invocation.covers(step.start));
     }
 
     /** Whether attempts can have been used without an invocation, because an earlier one has ignored its interrupt. */

@@ -68,7 +68,7 @@ record MessageAttempts(Facts facts, Invocations invocations) {
         for (Step invocation : all) {
             long used = all.stream()
                     .filter(earlier -> earlier.start < invocation.start && invocations.mustCount(earlier, message))
-                    .filter(earlier -> !invocations.mayHaveBeenLeftBehind(earlier, invocation))
+                    .filter(earlier -> !invocations.mayHaveBeenLeftBehind(earlier))
                     .count();
             int messages = facts.history()
                     .where(step -> step.kind == Kind.RECEIVE

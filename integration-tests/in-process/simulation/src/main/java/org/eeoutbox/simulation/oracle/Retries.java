@@ -24,7 +24,7 @@ record Retries(Facts facts, Invocations invocations) {
                 .flatMap(invocation -> invocations.callOf(invocation).stream())
                 .filter(call -> call.permanent || call.askedWait != null)
                 .flatMap(call -> next(call)
-                        .filter(next -> isUndisturbed(call, next) && !invocations.mayHaveBeenLeftBehind(call, next))
+                        .filter(next -> isUndisturbed(call, next) && !invocations.mayHaveBeenLeftBehind(call))
                         .flatMap(next -> fault(call, next))
                         .map(text -> new Violation(
                                 PROMISE, call.aggregate, call.consumer + " was called with " + call.event + text))

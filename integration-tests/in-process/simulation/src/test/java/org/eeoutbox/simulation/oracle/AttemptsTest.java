@@ -46,6 +46,10 @@ class AttemptsTest {
     }
 
     private List<Integer> broken(boolean local, Exhausted exhausted) {
+        return broken(local, exhausted, Optional.empty());
+    }
+
+    private List<Integer> broken(boolean local, Exhausted exhausted, Optional<Duration> divertsAfter) {
         Rules rules = new Rules(
                 local,
                 exhausted,
@@ -53,7 +57,7 @@ class AttemptsTest {
                 Rules.Unknown.SKIPPED,
                 Optional.empty(),
                 OracleTest.TWO_ATTEMPTS,
-                Optional.empty(),
+                divertsAfter,
                 false);
         return new Oracle(rules, history, effects)
                 .violations(List.of()).stream()
@@ -82,6 +86,21 @@ class AttemptsTest {
         call.end(Result.FAILED);
         invocation.end(Result.FAILED);
         return () -> outage.end(Result.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "5000, true"})
+    void onlyASlowCallCanHaveBeenLeftBehindHoweverOldItsEventIs(int millis, boolean allowed) {
+        history.step(Kind.RECEIVE).of(event).begin();
+        invoke("fails");
+        for (Step step : history.where(any -> true)) {
+            step.startedAt = step.startedAt.minusSeconds(60);
+            step.endedAt = step.isOpen() ? step.endedAt : step.startedAt.plusMillis(millis);
+        }
+        invoke("fails");
+
+        assertThat(broken(false, Exhausted.PARKED, Optional.of(Duration.ofSeconds(5))))
+                .isEqualTo(allowed ? List.of() : List.of(MessageAttempts.PROMISE));
     }
 
     @ParameterizedTest
