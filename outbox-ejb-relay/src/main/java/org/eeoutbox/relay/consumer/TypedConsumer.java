@@ -21,8 +21,9 @@ public final class TypedConsumer {
      *
      * @param event unwrapped, if it was a structured CloudEvent or in Kafka Connect's envelope
      * @param calls empty if the consumer does not take the event
+     * @param keyed how many of the first calls cannot succeed without storing the event's key in the inbox, as a fallback can
      */
-    public record Selection(Envelope event, List<Call> calls) {}
+    public record Selection(Envelope event, List<Call> calls, int keyed) {}
 
     private final ConsumerChannel channel;
     private final String name;
@@ -112,6 +113,7 @@ public final class TypedConsumer {
         Envelope event = channel.open(withKnownId(unwrap(received), tenant));
         Envelope deserialized = null;
         List<Call> calls = new ArrayList<>(1);
+        int keyed = 0;
         for (ConsumerBean method : methods) {
             EventSelector.Choice choice = choose(method, event.metadata()).orElse(null);
             if (choice == null) {
@@ -123,12 +125,17 @@ public final class TypedConsumer {
                 deserialized = deserialized == null ? channel.deserialize(event, tenant) : deserialized;
                 taken = deserialized;
             }
+            if (keyed == calls.size()
+                    && method.traits().idempotent()
+                    && !method.traits().hasFallback()) {
+                keyed++;
+            }
             calls.add(prepare(method, choice, taken, attempt));
         }
         if (calls.isEmpty()) {
             channel.checkUnknownType(this, event.metadata(), limiter);
         }
-        return new Selection(event, calls);
+        return new Selection(event, calls, keyed);
     }
 
     private Call prepare(ConsumerBean method, EventSelector.Choice choice, Envelope taken, Attempt attempt) {

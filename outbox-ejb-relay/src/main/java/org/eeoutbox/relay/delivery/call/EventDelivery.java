@@ -139,7 +139,7 @@ final class EventDelivery extends Delivery {
         }
         Failure failure = action.failure().orElse(null);
         try {
-            return park(consumer, hold, entry, route, failure);
+            return park(consumer, hold, entry, route, failure, watch);
         } catch (OutboxMessageException unstorable) {
             if (failure == null) {
                 return subject == Subject.EVENT && !consumer.isPaused()
@@ -157,7 +157,7 @@ final class EventDelivery extends Delivery {
     private @Nullable Action waitBehindParked(Recipient consumer, Hold hold, Entry entry, Route route) {
         if (hold.followsScheduled(route)) {
             try {
-                return park(consumer, hold, entry, route, null);
+                return park(consumer, hold, entry, route, null, Watch.NONE);
             } catch (OutboxMessageException unstorable) {
                 return entry.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
@@ -223,7 +223,8 @@ final class EventDelivery extends Delivery {
      *
      * @throws OutboxMessageException if the event cannot be stored
      */
-    private Action park(Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure) {
+    private Action park(
+            Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure, Watch watch) {
         LocalRow row = row();
         if (row != null) {
             row.queues().forget(hold, route.home());
@@ -238,6 +239,8 @@ final class EventDelivery extends Delivery {
         if (id.isPresent() && failure != null) {
             consumer.logParked(route.event());
         }
+        OutboxMessage stored = copy;
+        id.ifPresent(known -> watch.parked(consumer.name(), () -> Hold.isUnchanged(route.parksIn(), known, stored)));
         return afterParking(entry, id);
     }
 

@@ -149,8 +149,7 @@ public final class Recipient {
             return late.get();
         }
         CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
-        CallVerdict verdict =
-                refusal == null ? callMethods(selection.calls(), route, turn, watch, lateFailure) : refusal;
+        CallVerdict verdict = refusal == null ? callMethods(selection, route, turn, watch, lateFailure) : refusal;
         boolean waits = verdict == CallVerdict.NotCalled.DEFERRED || verdict == CallVerdict.NotCalled.OUTAGE_SUSPECTED;
         if (waits && judge.isStopping()) {
             return CallVerdict.ABANDONED;
@@ -172,9 +171,15 @@ public final class Recipient {
 
     /** Returns the first failure, which has not been judged yet. */
     private CallVerdict callMethods(
-            List<Call> calls, Route route, ConsumerTurn turn, Watch watch, Supplier<Optional<Failure>> lateFailure) {
+            TypedConsumer.Selection selection,
+            Route route,
+            ConsumerTurn turn,
+            Watch watch,
+            Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
-        for (Call call : calls) {
+        for (int i = 0; i < selection.calls().size(); i++) {
+            Call call = selection.calls().get(i);
+            turn.setRepeatable(i < selection.keyed());
             Watch.Admission admission = watch.begin(call, turn);
             CallVerdict refusal =
                     switch (admission) {

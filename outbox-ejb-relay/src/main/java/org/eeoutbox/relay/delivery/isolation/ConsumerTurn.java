@@ -43,6 +43,8 @@ public final class ConsumerTurn implements CallTerms {
     private boolean reachedMethod;
     private long nanos;
 
+    private volatile boolean repeatable;
+
     /** Set under the scheduler's lock. */
     private volatile boolean hangs;
 
@@ -126,6 +128,11 @@ public final class ConsumerTurn implements CallTerms {
     /** The clock by which calls are timed. */
     public long now() {
         return isolation.now();
+    }
+
+    /** Notes whether the inbox would ignore a repetition of the next call, and of the turn's earlier ones. */
+    public void setRepeatable(boolean repeatable) {
+        this.repeatable = repeatable;
     }
 
     /** One of the consumer's methods has been called, and has taken so long. The inbox may have ignored the event. */
@@ -212,7 +219,7 @@ public final class ConsumerTurn implements CallTerms {
     public boolean isLeftBehind() {
         return hangs
                 && subject == Subject.EVENT
-                && consumer.isIdempotent()
+                && repeatable
                 && (consumer.channel().isLocal() || !consumer.rejectsGaps());
     }
 

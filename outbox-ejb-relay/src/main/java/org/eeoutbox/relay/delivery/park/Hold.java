@@ -2,8 +2,10 @@ package org.eeoutbox.relay.delivery.park;
 
 import static java.util.stream.Collectors.toSet;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -223,6 +225,14 @@ public final class Hold {
         Optional<ShardId> shard = store.parking().get().park(id, copy, sorted, row);
         shard.ifPresent(stored -> wakeRelay.accept(store.name(), stored));
         return shard.map(stored -> id);
+    }
+
+    /** Whether a copy is still to be delivered as it was parked. That takes a query, which compares only its id and content. */
+    public static boolean isUnchanged(StoreHandle store, UUID id, OutboxMessage copy) {
+        return store.parking()
+                .get()
+                .isUnchanged(
+                        new OutboxEvent(id, copy, OptionalLong.empty(), OptionalLong.empty(), Instant.EPOCH, 0, 0));
     }
 
     /** Under its former name, the consumer had no inbox. */

@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.delivery.schedule;
 
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.schedule.PoolReserve.Room;
@@ -8,16 +7,13 @@ import org.eeoutbox.relay.delivery.schedule.PoolReserve.Room;
 /** Runs a task, and keeps its run up to date with its calls. Confined to the run's thread. */
 final class Execution implements Runnable, Watch {
 
-    /** What follows a task that has thrown, which is a defect or a lack of memory. */
-    private static final Job.Next AGAIN_SOON =
-            Job.Next.retryAfter(Duration.ofSeconds(1).toNanos());
-
     private static final int MAX_COUNTS = 3;
 
     private final Scheduler scheduler;
     private final CallLimit limit;
     private final Run run;
-    private Job.Next next = AGAIN_SOON;
+    /** Stays if the task throws, which is a defect or a lack of memory. */
+    private Job.Next next = Job.Next.AGAIN_SOON;
 
     /** Whether the last call that had no room may have some now. Runs under the scheduler's lock. */
     private BooleanSupplier mayHaveRoom = () -> false;
@@ -58,6 +54,11 @@ final class Execution implements Runnable, Watch {
         BooleanSupplier earlier = run.deferredUntil;
         run.deferredUntil =
                 () -> until.getAsBoolean() || room.getAsBoolean() || (earlier != null && earlier.getAsBoolean());
+    }
+
+    @Override
+    public void parked(String consumer, BooleanSupplier copyIsUnchanged) {
+        scheduler.watchCopy(run.job, consumer, copyIsUnchanged);
     }
 
     @Override

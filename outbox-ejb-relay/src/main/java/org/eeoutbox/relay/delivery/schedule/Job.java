@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery.schedule;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -37,6 +38,8 @@ public final class Job {
 
     /** What follows a run: an action that finishes the job, or else another run. */
     public record Next(@Nullable Runnable finish, @Nullable CompletionStage<?> laneFree, long retryNanos) {
+
+        static final Next AGAIN_SOON = retryAfter(Duration.ofSeconds(1).toNanos());
 
         /** The action runs once the thread and the lane are free, and must not block. */
         public static Next finish(Runnable action) {

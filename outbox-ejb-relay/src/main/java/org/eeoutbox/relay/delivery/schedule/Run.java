@@ -36,6 +36,9 @@ final class Run {
     /** Its jobs have gone to other threads, so its own result no longer counts. */
     boolean abandoned;
 
+    /** Its call was left behind, and a {@link CopyCheck} watches the parked copy of its event. */
+    boolean hasCopy;
+
     /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
     boolean apart;
 
@@ -176,6 +179,17 @@ final class Run {
                             "The call of " + call.method() + " was interrupted: " + reason + "."));
             interrupt(now);
         }
+    }
+
+    /** Interrupts the current call, and lets the run begin no other. */
+    void cancel(long now) {
+        cancelled = true;
+        interrupt("its event was discarded, repaired or taken by another node", now);
+    }
+
+    /** Whether its call was left behind, and can still commit. */
+    boolean isLeftBehind() {
+        return abandoned && call != null && !interrupted;
     }
 
     /** Interrupts the current call, once, and leaves it to the task whether its transaction commits. */

@@ -106,6 +106,7 @@ public final class Scheduler {
     private final Condition watch = lock.newCondition();
     private final Lanes lanes = new Lanes(this::onReady);
     private final List<Source> sources = new CopyOnWriteArrayList<>();
+    private final Source checks = new Source(Batcher.NONE);
     private final Set<Run> runs = new HashSet<>();
     private final CallThreads threads;
     private final Watchdog watchdog;
@@ -174,10 +175,23 @@ public final class Scheduler {
     public void cancel(Job job) {
         locked(() -> {
             job.cancelled = true;
-            runs.stream().filter(run -> run.has(job)).forEach(run -> {
-                run.cancelled = true;
-                run.interrupt("its event was discarded, repaired or taken by another node", clock.getAsLong());
-            });
+            runs.stream().filter(run -> run.has(job)).forEach(run -> run.cancel(clock.getAsLong()));
+        });
+    }
+
+    void watchCopy(Job job, String consumer, BooleanSupplier copyIsUnchanged) {
+        locked(() -> {
+            for (Run run : runs) {
+                if (run.has(job) && run.isLeftBehind() && run.isCalling(consumer)) {
+                    run.hasCopy = true;
+                    checks.submit(
+                            run,
+                            new CopyCheck(
+                                    () -> read(run::isLeftBehind),
+                                    copyIsUnchanged,
+                                    () -> locked(() -> run.cancel(clock.getAsLong()))));
+                }
+            }
         });
     }
 
@@ -353,6 +367,11 @@ public final class Scheduler {
         }
         if (run.abandoned) {
             return;
+        }
+        if (next.finish() != null && threads.apart() > 0) {
+            runs.stream()
+                    .filter(other -> other.has(run.job) && other.isLeftBehind() && !other.hasCopy)
+                    .forEach(other -> other.cancel(clock.getAsLong()));
         }
         CompletionStage<?> laneFree = next.laneFree();
         if (run.group != null) {

@@ -47,6 +47,12 @@ public interface Watch {
      */
     void defer(BooleanSupplier until);
 
+    /**
+     * The job's event has been parked for a consumer. If a call of that consumer was left behind, it is interrupted once the copy is no
+     * longer as it was parked. Without this, it is interrupted when the job finishes. The condition may block.
+     */
+    default void parked(String consumer, BooleanSupplier copyIsUnchanged) {}
+
     /** Returns false if the job was taken from this thread during the call. The job must then change nothing more. */
     boolean end();
 
@@ -62,6 +68,11 @@ public interface Watch {
             @Override
             public void defer(BooleanSupplier until) {
                 watch.defer(until);
+            }
+
+            @Override
+            public void parked(String consumer, BooleanSupplier copyIsUnchanged) {
+                watch.parked(consumer, copyIsUnchanged);
             }
 
             @Override

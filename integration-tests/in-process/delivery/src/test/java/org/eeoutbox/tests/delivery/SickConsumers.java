@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -30,6 +31,9 @@ public final class SickConsumers {
     }
 
     static volatile Service service;
+
+    /** Runs in the calls of shipping on the channel "orders". */
+    static volatile Consumer<String> onShipping;
 
     /** The events with which billing was called. */
     static final List<String> CALLS = new CopyOnWriteArrayList<>();
@@ -101,6 +105,7 @@ public final class SickConsumers {
     public static class Shipping {
         @Incoming("orders")
         public void ordered(Paid event) {
+            onShipping.accept(event.name());
             Effects.add("shipped " + event.name());
         }
 
@@ -123,6 +128,7 @@ public final class SickConsumers {
     static void begin() {
         Effects.create();
         service = (event, metadata) -> {};
+        onShipping = event -> {};
         CALLS.clear();
         LOG.clear();
         LOGGER.addHandler(HANDLER);
