@@ -41,6 +41,9 @@ final class GraphWalk {
     @Nullable
     String proxy;
 
+    /** Whether a {@code JsonNode} is in a container, or in a property of another type. Johnzon may skip its adapter there. */
+    boolean indirectNode;
+
     private final Object event;
     private final DeclaredTypes declaredTypes;
     private final Function<Class<?>, Shape> shapes;
@@ -112,15 +115,24 @@ final class GraphWalk {
             }
         });
         for (Object element : elements(value)) {
+            indirectNode |= isNode(element);
             visitWritten(element, declared);
         }
         for (AccessibleObject member : shape.written) {
             Declared own = shape.declared.get(member);
-            visitWritten(read(member, value), own == null ? null : own.within(declared));
+            Object part = read(member, value);
+            indirectNode |= isNode(part)
+                    && !JacksonTrees.isAdapted(
+                            member instanceof Field field ? field.getType() : ((Method) member).getReturnType());
+            visitWritten(part, own == null ? null : own.within(declared));
         }
         shape.indirect.forEach(member -> enqueue(read(member, value), null, null));
         enqueueKeys(value, null);
         ancestors.remove(value);
+    }
+
+    private static boolean isNode(@Nullable Object value) {
+        return value != null && JacksonTrees.isAdapted(value.getClass());
     }
 
     private void visitReachable(Step step) {

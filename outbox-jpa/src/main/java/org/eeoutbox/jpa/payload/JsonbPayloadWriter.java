@@ -48,7 +48,7 @@ public final class JsonbPayloadWriter {
     }
 
     private static JsonbConfig config(PropertyVisibilityStrategy visibility) {
-        return new JsonbConfig().withPropertyVisibilityStrategy(visibility);
+        return JacksonTrees.addTo(new JsonbConfig().withPropertyVisibilityStrategy(visibility));
     }
 
     /**
@@ -75,6 +75,18 @@ public final class JsonbPayloadWriter {
                 && lostRecords.computeIfAbsent(type, JohnzonRules::lostRecordIn).isPresent()
                 && !needsJohnzon(event)) {
             return yasson.write(event);
+        }
+        if (JacksonTrees.isPresent() && inspector.walk(event).indirectNode) {
+            String problem = "The JSON-B provider is Apache Johnzon, which may omit the content of a"
+                    + " JsonNode in a container or an Object property of "
+                    + type.getName() + ". Declare a JsonNode property, or add outbox-jackson.";
+            if (needsJohnzon(event)) {
+                inspector.warn(List.of(problem)); // One of Johnzon's annotations may convert or hide the node.
+            } else if (yasson != null) {
+                return yasson.write(event);
+            } else {
+                throw new OutboxPayloadException(problem);
+            }
         }
         try {
             return standard.apply(event);

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
@@ -36,6 +37,10 @@ final class MappingProblems {
 
     /** One message for each problem, with the class and the fix. */
     static List<String> of(Class<?> type, Collection<Property> properties, boolean customised) {
+        Optional<String> tree = JacksonTrees.problem(type);
+        if (tree.isPresent() && !customised) {
+            return List.of(tree.get());
+        }
         List<String> problems = new ArrayList<>();
         List<String> dropped = new ArrayList<>();
         List<Property> renamed = RenamedFields.of(type, properties);

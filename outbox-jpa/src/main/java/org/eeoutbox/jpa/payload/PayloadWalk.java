@@ -53,7 +53,10 @@ abstract class PayloadWalk {
         if (json.equals(JsonValue.NULL) && raw.isPrimitive()) {
             misfit(raw, place);
         }
-        if (json.equals(JsonValue.NULL) || raw == Object.class || CanonicalRecords.isConverted(raw)) {
+        if (json.equals(JsonValue.NULL)
+                || raw == Object.class
+                || JacksonTrees.isAdapted(raw)
+                || CanonicalRecords.isConverted(raw)) {
             return;
         }
         if (raw == Optional.class) {
@@ -93,7 +96,7 @@ abstract class PayloadWalk {
 
     private void visitBean(JsonObject json, Type type, @Nullable Place parent) {
         Class<?> owner = subtype(json, raw(type), parent);
-        if (CanonicalRecords.isConverted(owner)) {
+        if (JacksonTrees.isAdapted(owner) || CanonicalRecords.isConverted(owner)) {
             return;
         }
         bean(json, owner);

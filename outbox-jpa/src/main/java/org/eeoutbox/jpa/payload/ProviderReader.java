@@ -46,7 +46,7 @@ final class ProviderReader {
     private static Jsonb create(JsonbProvider provider, JsonbConfig config) {
         return provider.create()
                 .withProvider(JsonProviders.jsonp())
-                .withConfig(config)
+                .withConfig(JacksonTrees.addTo(config))
                 .build();
     }
 

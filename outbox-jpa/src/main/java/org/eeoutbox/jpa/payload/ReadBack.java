@@ -67,6 +67,9 @@ final class ReadBack {
     }
 
     private void compare(@Nullable Object fired, @Nullable Object copy, String place) {
+        if (fired != null && JacksonTrees.isAdapted(fired.getClass())) {
+            return; // The same JSON may come back in other classes of nodes, such as a long in an IntNode.
+        }
         if (fired == null || copy == null) {
             if (!isAbsent(fired) || !isAbsent(copy)) {
                 changed.add(place);

@@ -109,6 +109,7 @@ final class ReadPlan {
 
     private void visitErased(Class<?> type, @Nullable String origin) {
         if (type.isEnum()
+                || JacksonTrees.isAdapted(type)
                 || type.isAnnotationPresent(JsonbTypeAdapter.class)
                 || type.isAnnotationPresent(JsonbTypeDeserializer.class)) {
             return;

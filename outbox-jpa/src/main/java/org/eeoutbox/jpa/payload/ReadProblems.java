@@ -108,8 +108,8 @@ final class ReadProblems {
 
     /** A message with the cause and the fix; the origin is the property that has the type. */
     static Optional<String> of(Class<?> type, String origin) {
-        return (Shape.isLibrary(type) ? ofLibrary(type) : ofApplication(type))
-                .map(reason -> message(type, origin, reason));
+        Optional<String> reason = Shape.isLibrary(type) ? ofLibrary(type) : ofApplication(type);
+        return JacksonTrees.problem(type).or(() -> reason.map(found -> message(type, origin, found)));
     }
 
     static String message(Class<?> type, String origin, String reason) {

@@ -63,11 +63,12 @@ final class Shape {
     /** Whether it is a subclass that Hibernate has generated to load an entity lazily. */
     final boolean hibernateProxy;
 
-    /** Whether application code decides what JSON-B writes. */
+    /** Whether application code, or the adapter for Jackson's trees, decides what JSON-B writes. */
     final boolean customised;
 
     Shape(Class<?> type) {
-        customised = EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
+        customised = JacksonTrees.isAdapted(type)
+                || EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
         hibernateProxy = Stream.of(type.getInterfaces())
                 .anyMatch(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"));
         EventClasses.hierarchy(type).forEach(owner -> addAdapters(List.of(owner.getAnnotations())));

@@ -14,7 +14,7 @@ final class WriteFailures {
     static RuntimeException explain(Object event, JsonbException failure, PayloadInspector inspector) {
         Optional<String> reason;
         try {
-            reason = proxy(event, inspector).or(() -> wildcard(event, failure));
+            reason = proxy(event, inspector).or(() -> refusal(failure)).or(() -> wildcard(event, failure));
         } catch (RuntimeException | LinkageError e) {
             // The search must not replace the failure with one of its own.
             return failure;
@@ -31,6 +31,14 @@ final class WriteFailures {
         return Optional.ofNullable(inspector.walk(event).proxy)
                 .map(proxy -> proxy + ", as getReference() and lazy associations return it. Fire a record with only"
                         + " the fields that consumers need, or pass Hibernate.unproxy(entity).");
+    }
+
+    /** JSON-B wraps what the outbox's own adapter throws. */
+    private static Optional<String> refusal(JsonbException failure) {
+        return Causes.of(failure)
+                .filter(OutboxPayloadException.class::isInstance)
+                .findFirst()
+                .map(Throwable::getMessage);
     }
 
     private static Optional<String> wildcard(Object event, JsonbException failure) {

@@ -1,5 +1,8 @@
 package org.eeoutbox.jpa.capture;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.bind.adapter.JsonbAdapter;
@@ -68,6 +71,32 @@ public final class JohnzonEvents {
     public record Counted(int count, BigInteger serial) {}
 
     public record WithTree(JsonObject tree) {}
+
+    public static class WithNode {
+        public JsonNode node = JsonNodeFactory.instance.objectNode().put("total", 42);
+
+        @Override
+        public String toString() {
+            return node.toString();
+        }
+    }
+
+    public static class WithObjectNode {
+        public ObjectNode node = JsonNodeFactory.instance.objectNode().put("total", 42);
+
+        @Override
+        public String toString() {
+            return node.toString();
+        }
+    }
+
+    public static class WithNodeInMap {
+        public Map<String, JsonNode> nodes = Map.of("node", new WithNode().node);
+    }
+
+    public static class WithUntypedNode {
+        public Object node = new WithNode().node;
+    }
 
     public record Keyed(Map<UUID, String> items) {}
 

@@ -85,6 +85,23 @@ class JohnzonTest {
         assertThat(warnings).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"WithNode", "WithObjectNode"})
+    void aJsonNodeKeepsItsContent(String name) throws Exception {
+        for (Application each : List.of(withYasson, alone)) {
+            assertThat(each.fire(name)).isEqualTo("{\"node\":{\"total\":42}}");
+            assertThat(each.read(name, "{\"node\":{\"total\":[7]}}")).isEqualTo("{\"total\":[7]}");
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"WithNodeInMap", "WithUntypedNode"})
+    void aJsonNodeThatJohnzonWouldLoseNeedsYasson(String name) throws Exception {
+        assertThat(withYasson.fire(name)).contains("{\"node\":{\"total\":42}}");
+        assertThatThrownBy(() -> alone.fire(name)).hasMessageContainingAll(name, "outbox-jackson");
+    }
+
     @Test
     void aRecordThatOnlyTheValueShowsIsWrittenToo() throws Exception {
         assertThat(withYasson.fire("Untyped")).contains("\"line\":{\"item\":\"tea\",\"total\":19.99}");
