@@ -154,6 +154,10 @@ final class ChannelPlanner {
         }
         List<Notice> notices = new ArrayList<>(early.notices());
         notices.addAll(consumers.notices(consumersOf(channels), early.relay().isPresent()));
+        // Only with Quarkus's messaging does a channel without a 'connector' usually read from a broker.
+        if (facts.messaging().implemented() && facts.messaging().ownConnectorsOnly()) {
+            notices.addAll(consumers.neverFired(consumersOf(channels)));
+        }
         if (early.relay().isEmpty()) {
             return new DeploymentPlan(early.mode(), channels, Optional.empty(), notices, List.of());
         }

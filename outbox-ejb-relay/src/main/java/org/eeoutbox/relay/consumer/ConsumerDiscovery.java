@@ -34,6 +34,7 @@ public final class ConsumerDiscovery {
     private final Set<Class<?>> firedAs = new HashSet<>();
     private final Set<Class<?>> firedByOtherWars = new HashSet<>();
     private boolean otherWarConsumes;
+    private boolean firesAnyClass;
     private boolean customized;
 
     /** Notes one discovered type, and returns its methods that the outbox could call. */
@@ -44,7 +45,9 @@ public final class ConsumerDiscovery {
         shown.stream().filter(each -> each != javaClass).forEach(fired::add);
         if (!OF_SERVER.matcher(javaClass.getName()).lookingAt()) {
             customized |= mayConvertPayloads(type);
-            EventClasses.firedBy(type).stream()
+            Set<Class<?>> injected = EventClasses.firedBy(type);
+            firesAnyClass |= injected.contains(Object.class);
+            injected.stream()
                     .filter(each -> each != Object.class)
                     .forEach(each -> (isOfAnotherWar(javaClass) ? firedByOtherWars : firedAs).add(each));
         }
@@ -97,7 +100,12 @@ public final class ConsumerDiscovery {
     /** What has been discovered so far. */
     public synchronized ConsumerFacts facts() {
         return new ConsumerFacts(
-                List.copyOf(methods), Set.copyOf(eventClasses), Set.copyOf(fired), firedClasses(), customized);
+                List.copyOf(methods),
+                Set.copyOf(eventClasses),
+                Set.copyOf(fired),
+                firedClasses(),
+                firesAnyClass,
+                customized);
     }
 
     /**

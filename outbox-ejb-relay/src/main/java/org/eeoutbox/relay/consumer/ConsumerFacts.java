@@ -14,6 +14,7 @@ import org.eeoutbox.Outboxed;
  * @param eventClasses the classes that are marked {@link Outboxed}
  * @param injected those among them that the application injects an {@code Event} for
  * @param fired the marked classes that fit an injected {@code Event}, which may be of a supertype or a subtype
+ * @param firesAnyClass whether the application injects an {@code Event<Object>}
  * @param convertsPayloads whether the application has a bean with which a connector may deliver its own classes
  */
 public record ConsumerFacts(
@@ -21,6 +22,7 @@ public record ConsumerFacts(
         Set<Class<?>> eventClasses,
         Set<Class<?>> injected,
         List<EventKnowledge.Fired> fired,
+        boolean firesAnyClass,
         boolean convertsPayloads) {
 
     /** The channels that the methods name, sorted. */

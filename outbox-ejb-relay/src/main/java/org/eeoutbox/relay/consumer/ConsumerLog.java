@@ -138,6 +138,10 @@ public enum ConsumerLog implements LogMessage {
             384,
             Level.INFO,
             "The consumer '%s' of channel '%s' leaves the events that are parked under its former name, '%s', to the deployment that has that name. It takes them over 30 minutes after that has stopped."),
+    NEVER_FIRED(
+            385,
+            Level.WARNING,
+            "Channel '%s' receives nothing from a broker: an @Outboxed class names it, so it is local, but the application does not seem to fire that class. To read it from Kafka, add org.eeoutbox:outbox-kafka and write '%sconnector=outbox-kafka' in application.properties. If it is meant to be local, name it in 'outbox.channels'."),
     NOT_CALLED(381, Level.INFO, "The keys %s do not apply to the channels %s, whose methods Reactive Messaging calls.");
 
     private static final int MAX_TEXT = 500;

@@ -259,6 +259,25 @@ public final class ConsumerPlanner {
         return found;
     }
 
+    /**
+     * Warns of the local channels for which the application fires nothing. An {@code Event<Object>} can fire any class, so beside one
+     * it takes a key of the incoming channel to show that a broker was meant.
+     */
+    public List<Notice> neverFired(List<ConsumerPlan> plans) {
+        Set<String> fired = new TreeSet<>(Channels.configured(config));
+        facts.fired().forEach(each -> fired.add(channelOf(each.marked())));
+        List<Notice> notices = new ArrayList<>();
+        for (ConsumerPlan plan : plans) {
+            String channel = plan.channel();
+            ChannelProperties incoming = reader.incoming(channel);
+            boolean hasKeys = incoming.keys().stream().anyMatch(key -> !isVariableOfAnother(key, channel));
+            if (plan.source() == Source.LOCAL && !fired.contains(channel) && (hasKeys || !facts.firesAnyClass())) {
+                notices.add(Notice.of(ConsumerLog.NEVER_FIRED, channel, incoming.prefix()));
+            }
+        }
+        return notices;
+    }
+
     private String channelOf(Class<?> eventClass) {
         return Channels.of(eventClass.getAnnotation(Outboxed.class), config);
     }

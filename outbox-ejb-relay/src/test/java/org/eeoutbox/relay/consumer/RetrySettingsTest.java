@@ -56,7 +56,7 @@ class RetrySettingsTest {
                 .filter(method -> !method.isSynthetic())
                 .map(method -> new ConsumerMethod(Mailer.class, method, List.of("orders")))
                 .toList();
-        ConsumerFacts facts = new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false);
+        ConsumerFacts facts = new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false, false);
         return new ConsumerPlanner(facts, config(settings), Set.of(), false)
                 .plan("orders", Set.of("orders"))
                 .orElseThrow();

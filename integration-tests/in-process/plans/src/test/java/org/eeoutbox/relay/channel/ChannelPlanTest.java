@@ -274,7 +274,7 @@ class ChannelPlanTest {
                         .build(),
                 Set.of(),
                 Set.of(),
-                new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false),
+                new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false, false),
                 Map.of(),
                 PACKAGINGS.get(packaging));
     }

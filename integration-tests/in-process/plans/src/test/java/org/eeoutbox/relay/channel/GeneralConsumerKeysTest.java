@@ -147,7 +147,7 @@ class GeneralConsumerKeysTest {
                 config(settings(PARK + "in.prices.connector=smallrye-kafka")),
                 Set.of(),
                 Set.of(),
-                new ConsumerFacts(List.of(method), Set.of(), Set.of(), List.of(), false),
+                new ConsumerFacts(List.of(method), Set.of(), Set.of(), List.of(), false, false),
                 Map.of(),
                 WAR);
 

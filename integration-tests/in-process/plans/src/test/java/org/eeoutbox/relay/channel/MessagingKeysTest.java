@@ -570,7 +570,7 @@ class MessagingKeysTest {
                 config,
                 Set.of(),
                 Set.of(),
-                new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false),
+                new ConsumerFacts(methods, Set.of(), Set.of(), List.of(), false, false),
                 users,
                 support);
     }
