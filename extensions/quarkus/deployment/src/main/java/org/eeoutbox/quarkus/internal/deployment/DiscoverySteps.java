@@ -105,7 +105,7 @@ public class DiscoverySteps {
     private static void watchTransactions(
             Collection<ConsumerMethod> consumers, BuildProducer<AnnotationsTransformerBuildItem> changes) {
         consumers.stream()
-                .filter(ConsumerMethod::isInterceptable)
+                .filter(Interception::isPossible)
                 .map(consumer -> consumer.signature().method())
                 .distinct()
                 .forEach(each -> changes.produce(change(each, method -> method.add(TransactionWatched.class))));
