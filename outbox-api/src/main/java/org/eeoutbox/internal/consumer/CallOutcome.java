@@ -152,17 +152,20 @@ public final class CallOutcome {
      * Checks what an {@code @Idempotent} method has returned, before its transaction commits.
      *
      * @param result the return value
+     * @param propagated whether an unfinished stage works in that transaction, and so can be waited for
      * @throws Exception if the transaction must not commit
      */
-    public void requireCommittable(@Nullable Object result) throws Exception {
+    public void requireCommittable(@Nullable Object result, boolean propagated) throws Exception {
         raise(failure().orElse(null));
-        if (result instanceof CompletionStage<?> stage
+        if (!propagated
+                && result instanceof CompletionStage<?> stage
                 && !stage.toCompletableFuture().isDone()) {
             throw new OutboxConfigurationException("The @Idempotent method " + method
                     + " has returned before its work was done, which its transaction does not wait for. Do the"
                     + " work on the thread that calls it.");
         }
         await(result);
+        raise(failure().orElse(null));
     }
 
     /**

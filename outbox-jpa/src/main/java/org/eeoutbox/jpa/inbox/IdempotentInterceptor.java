@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.inbox;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -23,6 +24,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.inbox.transaction.TransactionPropagation;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.spi.InboxCounts.Kind;
 
@@ -55,6 +57,9 @@ public class IdempotentInterceptor {
 
     @Inject
     private KeyScopes scopes;
+
+    @Inject
+    private Instance<TransactionPropagation> propagation;
 
     private record Keys(String consumer, KeyScope scope) {}
 
@@ -135,7 +140,7 @@ public class IdempotentInterceptor {
             outcome.setIgnored(true);
             Inbox.Work<Exception> work = () -> {
                 outcome.setIgnored(false);
-                outcome.requireCommittable(call.proceed());
+                proceed(call, outcome);
                 outcome.shared().ifPresent(SharedTransaction::flush);
             };
             if (delivery.request().isPresent()) {
@@ -151,6 +156,19 @@ public class IdempotentInterceptor {
             throw e;
         }
         return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
+    }
+
+    /** Calls the method in the inbox's transaction, and returns once its work is done and may commit. */
+    private void proceed(InvocationContext call, CallOutcome outcome) throws Exception {
+        Object result = call.proceed();
+        boolean propagated = result != null && propagation.isResolvable();
+        try {
+            outcome.requireCommittable(result, propagated);
+        } finally {
+            if (propagated) {
+                propagation.get().awaitOtherThreads();
+            }
+        }
     }
 
     private Keys keysOf(ConsumerSignature signature) {
@@ -190,8 +208,7 @@ public class IdempotentInterceptor {
             Optional<Origin> origin = origin(call, method);
             ReceivedEvent event = prepare(call, method, outcome::fail);
             // Of a bean's own transaction, which ends after this, nobody would know in time whether it commits.
-            ownTransaction.suspended(
-                    () -> process(origin, event, method, () -> outcome.requireCommittable(call.proceed())));
+            ownTransaction.suspended(() -> process(origin, event, method, () -> proceed(call, outcome)));
         } catch (Throwable e) {
             // An error too: a message that hears nothing stays with the connector for ever.
             return message.reject(e);

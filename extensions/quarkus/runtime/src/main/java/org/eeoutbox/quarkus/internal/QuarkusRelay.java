@@ -44,6 +44,7 @@ public class QuarkusRelay {
             EntityManagerFactory unit,
             QuarkusCapture capture,
             @OutboxOnly Event<Object> initialized) {
+        DetachOtherThreads.install();
         discovery.deploy(unit);
         initialized.fire(new Initialization());
         capture.connect(discovery.capture);

@@ -27,6 +27,7 @@ import org.eeoutbox.quarkus.internal.OutboxOnly;
 import org.eeoutbox.quarkus.internal.QuarkusCapture;
 import org.eeoutbox.quarkus.internal.QuarkusDiscovery;
 import org.eeoutbox.quarkus.internal.QuarkusHealth;
+import org.eeoutbox.quarkus.internal.QuarkusPropagation;
 import org.eeoutbox.quarkus.internal.QuarkusRelay;
 import org.eeoutbox.quarkus.internal.QuarkusResources;
 import org.jboss.jandex.AnnotationInstance;
@@ -61,6 +62,7 @@ public class BeanSteps {
                         OutboxOnly.class,
                         QuarkusCapture.class,
                         QuarkusDiscovery.class,
+                        QuarkusPropagation.class,
                         QuarkusRelay.class,
                         QuarkusResources.class);
         if (capabilities.isPresent(Capability.SMALLRYE_HEALTH)) {
