@@ -27,6 +27,7 @@ enum Channel {
     STATELESS(10, Delivery.BATCHES),
     CALLS_STATELESS(6, Delivery.BATCHES),
     READ_SINGLETON(10, Delivery.BATCHES),
+    JSON_NODE(6, Delivery.BATCHES),
     FORWARDS(6, Delivery.BATCHES),
 
     INCREMENTS(10, Delivery.FALLS_BACK_ON_HIBERNATE),
@@ -41,6 +42,7 @@ enum Channel {
     FORWARDED(6, Delivery.EITHER),
     CALLS_SINGLETON(100, Delivery.EITHER),
     REPROCESSED(3, Delivery.EITHER),
+    PROPAGATED(1, Delivery.EITHER),
     DUPLICATES(10, Delivery.EITHER),
     CONFLICTS(1, Delivery.EITHER);
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.AppServer;
+import org.junit.jupiter.api.Test;
 
 class PayaraIT extends ShopContract {
     @Override
@@ -14,5 +15,10 @@ class PayaraIT extends ShopContract {
     @Override
     boolean isHibernate() {
         return false;
+    }
+
+    @Test
+    void failureInAPropagatedTransaction() {
+        assertThatAPropagatedTransactionRollsBack();
     }
 }

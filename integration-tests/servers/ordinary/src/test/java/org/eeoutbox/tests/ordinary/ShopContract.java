@@ -41,6 +41,13 @@ abstract class ShopContract extends ShopFailures {
         return !isHibernate();
     }
 
+    void assertThatAPropagatedTransactionRollsBack() {
+        both().forEach(each -> each.fire(Channel.PROPAGATED));
+
+        assertNotes(Channel.PROPAGATED, "retried");
+        assertMails(Channel.PROPAGATED, "1", "1");
+    }
+
     @Test
     void theSharedCacheIsAsExpected() {
         assertThat(sharedCache).isEqualTo(expectsSharedCache());

@@ -168,6 +168,11 @@ abstract class ShopEffects extends Platform {
         assertRows(Channel.FORWARDED, "SELECT total FROM account WHERE id = 5", "123456");
     }
 
+    @Test
+    void jsonNode() {
+        assertEachNote(Channel.JSON_NODE, "{\"total\":42}");
+    }
+
     void assertRows(Channel channel, String query, String... expected) {
         for (Application each : both()) {
             each.awaitDrained(channel);

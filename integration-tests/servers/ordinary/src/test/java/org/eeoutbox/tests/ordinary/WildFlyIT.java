@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.WildFly;
+import org.junit.jupiter.api.Test;
 
 class WildFlyIT extends ShopContract {
     @Override
@@ -15,5 +16,10 @@ class WildFlyIT extends ShopContract {
     @Override
     boolean isHibernate() {
         return true;
+    }
+
+    @Test
+    void failureInAPropagatedTransaction() {
+        assertThatAPropagatedTransactionRollsBack();
     }
 }

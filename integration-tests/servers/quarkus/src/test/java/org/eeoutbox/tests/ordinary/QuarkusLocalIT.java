@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.operations.Intent;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuarkusLocalIT extends ShopFailures {
@@ -117,6 +120,73 @@ class QuarkusLocalIT extends ShopFailures {
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.effects("accepted")).containsExactly("carrier 1", "checkout 0", "customs 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "staged, succeeds, 200, 1",
+        "staged, throws, 1, 2",
+        "staged, nacks, 1, 2",
+        "staged, marks, 1, 2",
+        "unawaited, succeeds, 1, 1",
+        "unawaited, throws, 200, 2",
+        "unawaited, marks, 1, 2",
+        "unawaited, conflicts, 1, 2",
+        "no-inbox, succeeds, 1, 1",
+        "no-inbox, throws, 1, 2"
+    })
+    void besideAUniOnlyTheSuccessfulCallTakesEffect(String channel, String firstCall, int events, int successfulCall) {
+        String prefix = channel + "-" + firstCall + "-";
+        String[] ids = IntStream.range(0, events).mapToObj(i -> prefix + i).toArray(String[]::new);
+
+        shop.deliver(channel, ids);
+
+        assertThat(shop.database.rows("SELECT aggregate, number FROM effect WHERE aggregate LIKE '" + prefix + "%'"))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(ids).map(id -> id + " " + successfulCall).toList());
+    }
+
+    @Test
+    void aUniFiresInTheConsumersTransaction() {
+        shop.deliver("staged", "fires-throws");
+
+        assertThat(shop.effects("fires-throws")).contains("staged 2");
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(shop.effects("fires-throws")).containsExactly("carrier 2", "customs 2", "staged 2"));
+    }
+
+    @Test
+    void besideAUniAProducerCommitsNothingWithoutItsEvent() {
+        assertThat(shop.process()
+                        .post("singly/extras/produce", "id=producer-throws")
+                        .statusCode())
+                .isEqualTo(500);
+        assertThat(shop.effects("producer-throws")).isEmpty();
+
+        shop.call("produce", "id=producer-throws");
+
+        eventually()
+                .untilAsserted(() -> assertThat(shop.effects("producer-throws"))
+                        .containsExactly("carrier 1", "customs 1", "producer 2"));
+    }
+
+    @Test
+    void aFinalConsumerThatRollsBackIsRetried() {
+        shop.deliver("finals", "closed");
+
+        assertThat(shop.effects("closed")).containsExactly("class 2", "constructor 2", "method 2");
+        assertThat(shop.process().get("singly/remote/mails?channel=finals").body())
+                .contains("closed");
+    }
+
+    /** The shop injects an {@code Event<Object>}, so only the key shows that the events were to come from Kafka. Quarkus then refuses it. */
+    @Test
+    void aSharedClassThatMakesAChannelLocalIsReported() {
+        assertThatThrownBy(() -> shop.startAnother("mp.messaging.incoming.payments.topic=payments")
+                        .close())
+                .hasMessageContainingAll(
+                        "OUTBOX-385 Channel 'payments'", "mp.messaging.incoming.payments.connector=outbox-kafka");
     }
 
     @Test

@@ -104,6 +104,13 @@ final class QuarkusShop implements AutoCloseable {
         assertThat(process.post("singly/extras/" + action, form).statusCode()).isEqualTo(200);
     }
 
+    /** Fires an event for each id, and waits until the channel and its consumers' parked events have drained. */
+    void deliver(String channel, String... ids) {
+        call(channel, "id=" + String.join(",", ids));
+        String pending = "SELECT channel FROM outbox_event UNION SELECT channel FROM outbox_waiting";
+        eventually().until(() -> database.rows(pending).stream().noneMatch(each -> each.startsWith(channel)));
+    }
+
     /** The consumers and numbers that have taken effect for an aggregate. */
     List<String> effects(String aggregate) {
         return database.rows(

@@ -12,6 +12,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 @WebServlet("/extras/*")
 public class Extras extends HttpServlet {
@@ -42,6 +44,9 @@ public class Extras extends HttpServlet {
     @Inject
     News news;
 
+    @Inject
+    Threads threads;
+
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String id = request.getParameter("id");
@@ -54,8 +59,17 @@ public class Extras extends HttpServlet {
                     events.fire(new Parcels.Sent(each, Integer.parseInt(request.getParameter("number"))));
                 }
             });
+            case "/staged" -> fire(id, Threads.Staged::new);
+            case "/unawaited" -> fire(id, Threads.Unawaited::new);
+            case "/no-inbox" -> fire(id, Threads.NoInbox::new);
+            case "/finals" -> fire(id, Finals.Closed::new);
+            case "/produce" -> threads.produce(id);
             default -> response.sendError(HttpServletResponse.SC_NOT_FOUND);
         }
+    }
+
+    private void fire(String ids, Function<String, Object> event) {
+        inTransaction(() -> Stream.of(ids.split(",")).map(event).forEach(events::fire));
     }
 
     private static void inTransaction(Runnable work) {

@@ -1,5 +1,7 @@
 package org.eeoutbox.tests.ordinary.shop;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
 
@@ -99,6 +101,16 @@ public final class Events {
 
     @Outboxed(aggregate = "shop", type = "forwarded", channel = "forwarded")
     public record Forwarded(@AggregateId String key, int number) {}
+
+    @Outboxed(aggregate = "shop", type = "json-node", channel = "json-node")
+    public record WithJsonNode(@AggregateId String key, int number, JsonNode payload) {
+        public WithJsonNode(String key, int number) {
+            this(key, number, JsonNodeFactory.instance.objectNode().put("total", 42));
+        }
+    }
+
+    @Outboxed(aggregate = "shop", type = "propagated", channel = "propagated")
+    public record Propagated(@AggregateId String key, int number) {}
 
     @Outboxed(aggregate = "shop", type = "duplicates", channel = "duplicates")
     public record Duplicates(@AggregateId String key, int number) {}
