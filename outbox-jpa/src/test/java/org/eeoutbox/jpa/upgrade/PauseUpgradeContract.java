@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * id names the consumer that has failed on it, and its state. ReleasedPausesTest delivers the events to consumers.
  */
 @NullMarked
-abstract class PauseUpgradeContract extends UpgradedTables {
+abstract class PauseUpgradeContract extends OutageUpgradeContract {
 
     PauseUpgradeContract(String product) {
         super(product);

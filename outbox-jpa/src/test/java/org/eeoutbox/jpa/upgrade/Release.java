@@ -7,7 +7,8 @@ enum Release {
     THIRD("b98b54c4", 4),
     FOURTH("281f6ca3", 5),
     FIFTH("b5f81a92", 6),
-    SIXTH("fa31292d", 7);
+    SIXTH("fa31292d", 7),
+    SEVENTH("d9af9800", 7);
 
     final String commit;
     final int schemaVersion;

@@ -79,6 +79,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What an application wrote while one consumer was diverted and another's circuit breaker was open. */
+    static ReleasedData ofOutages(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-outages.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

@@ -167,6 +167,15 @@ public class ReleasedParkingTest {
         }
     }
 
+    @Nested
+    @OutboxTest(config = {"released.commit=d9af9800", "released.schema=7"})
+    class OfTheSeventhRelease {
+        @Test
+        void everyCopyTakesEffectOnceAndInOrder() {
+            deliverAll();
+        }
+    }
+
     @Test
     void everyCopyTakesEffectOnceAndInOrderAfterTheMigration() {
         deliverAll();

@@ -1,0 +1,1 @@
+../b8c7fb19/Release.java

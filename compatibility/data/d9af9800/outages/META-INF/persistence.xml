@@ -1,0 +1,1 @@
+../../../fa31292d/pauses/META-INF/persistence.xml
