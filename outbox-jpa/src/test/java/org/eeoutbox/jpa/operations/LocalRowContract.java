@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
@@ -90,6 +93,31 @@ abstract class LocalRowContract extends ParkedQueueContract {
 
         assertThat(meanwhile).isEmpty();
         assertThat(tables.rows(unlocked)).containsExactly(row.id().toString());
+    }
+
+    /** The claim has inserted the row into outbox_waiting, and parking locks it in outbox_event before the claim deletes it there. */
+    @Test
+    void theRowIsLockedWithoutADeadlockWhileItsClaimMovesIt() throws Exception {
+        tables.pending(Event.of("a", 1));
+        OutboxEvent row = claimable().get(0).event();
+        CountDownLatch locked = new CountDownLatch(1);
+        FutureTask<Optional<ShardId>> parked = new FutureTask<>(
+                () -> parkCopyOf(row, BeforeStatement.once(ofRelay, "outbox_waiting", locked::countDown)));
+        DataSource interleaved = BeforeStatement.once(ofRelay, "DELETE", () -> {
+            new Thread(parked).start();
+            assertThat(locked.await(1, TimeUnit.MINUTES)).isTrue();
+        });
+
+        try (Claim claim = new JdbcOutboxStore(interleaved, schema, 8, true)
+                .claim(SHARD, LIMITS)
+                .orElseThrow()) {
+            claim.settle(new Outcome(List.of(), List.of(running(claim.events().get(0), Duration.ofHours(1)))));
+        }
+
+        assertThat(parked.get(1, TimeUnit.MINUTES)).isPresent();
+        assertThat(tables.rows("SELECT id FROM outbox_waiting"))
+                .containsExactly(row.id().toString());
+        assertThat(deliver(BILLING)).hasSize(1);
     }
 
     @ParameterizedTest

@@ -26,16 +26,19 @@ public record ClaimedRow(Sql sql, Dialect dialect, OutboxEvent event) {
     /**
      * The same, and it stays so until the transaction ends. The end of its claim moves a row from outbox_event to
      * outbox_waiting, so they are locked in that order. Without the privilege to lock the first, only the claim protects it.
+     *
+     * <p>A row that is locked in outbox_event cannot leave, so outbox_waiting is not locked then. On InnoDB that lock would wait
+     * for a claim's uncommitted insert, while the claim waits to delete the locked row: a deadlock.
      */
     public boolean lockIfUnchanged() throws SQLException {
-        if (dialect.mayLockPendingEvents(sql)) {
-            lock("outbox_event");
+        boolean locked = dialect.mayLockPendingEvents(sql) && lock("outbox_event");
+        if (!locked) {
+            lock("outbox_waiting");
         }
-        lock("outbox_waiting");
         return isUnchanged();
     }
 
-    private void lock(String table) throws SQLException {
-        dialect.lock(sql, SqlRunner.IDLE_TIMEOUT, table + " WHERE id = ?", event.id());
+    private boolean lock(String table) throws SQLException {
+        return dialect.lock(sql, SqlRunner.IDLE_TIMEOUT, table + " WHERE id = ?", event.id());
     }
 }
