@@ -58,6 +58,16 @@ public record CurrentDelivery(
     }
 
     /**
+     * Tells the duplicate check before a consumer's method from the consumer's own use of the inbox.
+     *
+     * @return whether this thread's call has reached its inbox, which has not let it through to the method
+     */
+    public static boolean isCheckingInbox() {
+        CurrentDelivery call = CURRENT.get();
+        return call != null && call.outcome.isIgnored();
+    }
+
+    /**
      * Finds what the channel of this thread's call says about an aborted transaction.
      *
      * @return present also in whatever the consumer calls

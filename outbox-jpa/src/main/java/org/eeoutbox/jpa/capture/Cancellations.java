@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.consumer.CallerStatementException;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.capture.tenant.RouteCheck;
 import org.eeoutbox.jpa.capture.tenant.TransactionTenant;
@@ -119,11 +120,12 @@ public class Cancellations implements OutboxSchedule {
         } catch (RuntimeException e) {
             // Some events may be deleted, and after a deadlock the database has undone the transaction's earlier work.
             registry.setRollbackOnly();
-            throw new OutboxStoreException(
-                    "The transaction is rolled back: the event " + type + " could not be cancelled"
-                            + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
-                            + (DatabaseErrors.advisesRetry(e) ? " Retry the whole transaction." : ""),
-                    e);
+            String message = "The transaction is rolled back: the event " + type + " could not be cancelled"
+                    + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
+                    + (DatabaseErrors.advisesRetry(e) ? " Retry the whole transaction." : "");
+            throw DatabaseErrors.mayBeCausedByCaller(e)
+                    ? new CallerStatementException(message, e)
+                    : new OutboxStoreException(message, e);
         }
     }
 }

@@ -41,6 +41,20 @@ public final class DatabaseErrors {
                 .isPresent();
     }
 
+    /**
+     * Whether a statement in the caller's transaction may have failed because of what the caller did before, or passed to it. Drivers
+     * and pools report an ended transaction in many ways, so this excludes what is known to have another cause: other
+     * transactions' locks, and missing tables or privileges.
+     */
+    public static boolean mayBeCausedByCaller(Throwable failure) {
+        SQLException error = SqlErrors.cause(failure).orElse(null);
+        return error != null
+                && !advisesRetry(error)
+                && !SqlErrors.isDenied(error)
+                && !SqlErrors.isCancelled(error)
+                && DIALECTS.stream().noneMatch(dialect -> dialect.isLockTimeout(error));
+    }
+
     private static DatabaseError byStandard(SQLException error) {
         String state = String.valueOf(error.getSQLState());
         if (state.equals(SERIALIZATION_FAILURE)) {

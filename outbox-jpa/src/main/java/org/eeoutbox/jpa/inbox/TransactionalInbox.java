@@ -19,8 +19,10 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.CallerStatementException;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.inbox.batch.InboxBatch;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.tenant.TenantRecipient;
@@ -29,6 +31,7 @@ import org.eeoutbox.jpa.inbox.transaction.AfterCommit;
 import org.eeoutbox.jpa.inbox.transaction.CallsWithoutInbox;
 import org.eeoutbox.jpa.inbox.transaction.CommitProof;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.store.Schema;
@@ -120,8 +123,9 @@ public class TransactionalInbox implements Inbox {
                         scope,
                         request,
                         InboxBatch.current(),
+                        status == Status.STATUS_ACTIVE,
                         work);
-                return status == Status.STATUS_ACTIVE ? inTransaction(delivery) : inOwnTransaction(delivery);
+                return delivery.inCallersTransaction() ? inTransaction(delivery) : inOwnTransaction(delivery);
             }
             throw new OutboxTransactionRequiredException("The event " + event.id() + " was delivered to the consumer '"
                     + consumer + "' in a transaction that cannot commit (status " + status
@@ -254,6 +258,7 @@ public class TransactionalInbox implements Inbox {
             KeyScope scope,
             Optional<UUID> request,
             Optional<InboxBatch> batch,
+            boolean inCallersTransaction,
             Work<E> work) {}
 
     /** The caller's transaction would still hold the rows that say what comes next. */
@@ -365,11 +370,23 @@ public class TransactionalInbox implements Inbox {
                     .orElseGet(() -> inbox.receive(event, position, recipient.tenant()));
             return new Receipt(arrival, inbox.table().lastKey());
         } catch (PersistenceException e) {
-            throw new OutboxStoreException(
+            String message =
                     "The inbox could not record event " + event.id() + " for the consumer '" + delivery.consumer()
-                            + "'; the transaction is rolled back and the event must be redelivered. See the cause.",
-                    e);
+                            + "'; the transaction is rolled back and the event must be redelivered. See the cause.";
+            throw mayBeCausedByCaller(delivery, e)
+                    ? new CallerStatementException(message, e)
+                    : new OutboxStoreException(message, e);
         }
+    }
+
+    /** A caller can only have spoiled its own transaction or passed a bad id, and a consumer that has yet to run has done neither. */
+    private static boolean mayBeCausedByCaller(Delivery<?> delivery, PersistenceException failure) {
+        if (CurrentDelivery.isCheckingInbox()) {
+            return false;
+        }
+        return delivery.inCallersTransaction()
+                ? DatabaseErrors.mayBeCausedByCaller(failure)
+                : SqlErrors.cause(failure).filter(SqlErrors::isInvalidValue).isPresent();
     }
 
     private void rollBack(Throwable reason) {

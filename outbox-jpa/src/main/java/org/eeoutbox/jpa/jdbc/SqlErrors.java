@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.jdbc;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.Optional;
 import org.eeoutbox.internal.log.Causes;
 
@@ -42,6 +43,17 @@ public final class SqlErrors {
     /** Whether a value has a character that the database's encoding lacks. */
     public static boolean isUntranslatable(SQLException failure) {
         return UNTRANSLATABLE.equals(failure.getSQLState());
+    }
+
+    /** Whether the database has rejected a value, which the SQL standard calls a data exception. */
+    public static boolean isInvalidValue(SQLException failure) {
+        return String.valueOf(failure.getSQLState()).startsWith("22");
+    }
+
+    /** Whether a statement was cancelled, usually by its timeout. */
+    public static boolean isCancelled(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        return failure instanceof SQLTimeoutException || state.equals("57014") || state.equals("70100");
     }
 
     /** Whether the user may not read a table, or cannot see it. H2 has a state of its own for that. */

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.CallerStatementException;
 
 /**
  * Borrows a connection from a pool, runs work on it, and returns it as it came. Thread-safe.
@@ -89,8 +90,10 @@ public record SqlRunner(DataSource pool, Supplier<SqlContext> context, Duration 
     }
 
     private static OutboxStoreException failed(String what, SQLException e, String consequence) {
-        return new OutboxStoreException(
-                "The database could not " + what + SqlErrors.describe(e) + " " + consequence, e);
+        String message = "The database could not " + what + SqlErrors.describe(e) + " " + consequence;
+        return SqlErrors.isInvalidValue(e)
+                ? new CallerStatementException(message, e)
+                : new OutboxStoreException(message, e);
     }
 
     /** Payara's pools wrap what a broken connection throws. */

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.CallerStatementException;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
@@ -145,7 +146,8 @@ public final class Judge {
     }
 
     private boolean isOutage(Throwable cause) {
-        return cause instanceof OutboxStoreException || affectsAllTenants(cause);
+        boolean ofStore = cause instanceof OutboxStoreException && !(cause instanceof CallerStatementException);
+        return ofStore || affectsAllTenants(cause);
     }
 
     /** A full disk is listed because its database still answers the probe. */

@@ -10,12 +10,16 @@ import java.util.logging.Logger;
 /** Collects the warnings about consumers until it is closed. */
 final class ConsumerWarnings extends Handler implements AutoCloseable {
 
-    private static final Logger LOGGER = Logger.getLogger("org.eeoutbox.consumer");
-
+    private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     ConsumerWarnings() {
-        LOGGER.addHandler(this);
+        this("org.eeoutbox.consumer");
+    }
+
+    ConsumerWarnings(String category) {
+        logger = Logger.getLogger(category);
+        logger.addHandler(this);
     }
 
     List<String> lines() {
@@ -34,6 +38,6 @@ final class ConsumerWarnings extends Handler implements AutoCloseable {
 
     @Override
     public void close() {
-        LOGGER.removeHandler(this);
+        logger.removeHandler(this);
     }
 }

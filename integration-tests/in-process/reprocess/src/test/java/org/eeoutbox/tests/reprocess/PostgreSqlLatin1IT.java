@@ -35,6 +35,10 @@ class PostgreSqlLatin1IT extends Deployed {
 
     @Override
     DatabaseServer startServer() {
+        return startLatin1();
+    }
+
+    static DatabaseServer startLatin1() {
         Postgres server = Postgres.builder().fsync(false).start();
         String url = "jdbc:postgresql://127.0.0.1:" + server.port() + "/template1";
         try (Connection connection = DriverManager.getConnection(url, server.user(), server.password())) {
