@@ -14,7 +14,7 @@ public final class ReleasedStore extends URLClassLoader {
         this(ReleasedStore.class.getResource("/released/" + commit + "/store.jar"));
     }
 
-    ReleasedStore(URL jar) {
+    private ReleasedStore(URL jar) {
         super(new URL[] {jar}, ReleasedStore.class.getClassLoader());
     }
 

@@ -2,8 +2,6 @@ package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URL;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -129,9 +127,7 @@ abstract class StackTraceContract extends ErasureContract {
         ShardId requests = new ShardId("orders@mailer", OutboxTables.SHARD);
         Limits limits = new Limits(10, 1_000_000, Duration.ofMinutes(1));
 
-        URL jar =
-                Path.of("../compatibility/jars/281f6ca3/outbox-jpa.jar").toUri().toURL();
-        try (ReleasedStore released = new ReleasedStore(jar)) {
+        try (ReleasedStore released = new ReleasedStore("281f6ca3")) {
             OutboxStore old = released.on(owner(), 8);
             Claim claim = claim(old, 1);
             claim.settle(failure(claim.events().get(0), "kind", NEVER));

@@ -6,8 +6,6 @@ import static org.eeoutbox.cli.ShopDatabase.APPLICATION;
 import static org.eeoutbox.cli.ShopDatabase.OPERATOR;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -34,7 +32,8 @@ class UpgradePagesIT {
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
     private static final String NEWEST = "release-8.md";
-    private static final Path JARS = Path.of("../../compatibility/jars");
+    private static final Path RECORDED = Path.of("../../compatibility/data");
+    private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
 
     private static ShopDatabase database;
@@ -62,10 +61,10 @@ class UpgradePagesIT {
     private static void install(String commit, String... scripts) throws IOException, SQLException {
         database.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION dba;"
                 + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator FROM dba");
-        try (FileSystem jar = FileSystems.newFileSystem(JARS.resolve(commit).resolve("outbox-jpa.jar"))) {
-            for (String script : scripts) {
-                database.sql(DBA, Files.readString(jar.getPath("META-INF/outbox/ddl/postgresql", script + ".sql")));
-            }
+        // A version's script never changes once it is released, but roles.sql does.
+        Path roles = RECORDED.resolve(commit).resolve("postgresql-roles.sql");
+        for (String script : scripts) {
+            database.sql(DBA, Files.readString(script.equals("roles") ? roles : DDL.resolve(script + ".sql")));
         }
         database.sql(
                 "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");

@@ -29,6 +29,7 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.ParcelApi;
@@ -88,7 +89,7 @@ final class MixedCluster {
             """;
 
     private final Path directory;
-    private final Path releasedJars;
+    private final String release;
     private Postgres postgres;
     private KafkaBroker kafka;
     private KafkaProducer<String, String> producer;
@@ -97,7 +98,7 @@ final class MixedCluster {
 
     MixedCluster(Path directory, String release) {
         this.directory = directory;
-        this.releasedJars = GettingStarted.CHECKOUT.resolve("compatibility/jars/" + release);
+        this.release = release;
     }
 
     static ConditionFactory eventually() {
@@ -137,7 +138,7 @@ final class MixedCluster {
                         CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat()));
         if (node == Node.OLD) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(releasedJars.resolve("outbox-" + module + ".jar"));
+                war.withLibrary(ReleasedJars.of(release, module));
             }
         }
         server.deploy(war.path());

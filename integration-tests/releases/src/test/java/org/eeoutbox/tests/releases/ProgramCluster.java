@@ -20,6 +20,7 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 
@@ -116,8 +117,7 @@ final class ProgramCluster {
         }
         if (jars != Jars.TODAY) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(GettingStarted.CHECKOUT.resolve(
-                        "compatibility/jars/" + jars.id + "/outbox-" + module + ".jar"));
+                war.withLibrary(ReleasedJars.of(jars.id, module));
             }
         }
         server.deploy(war.path());

@@ -2,7 +2,7 @@ package org.eeoutbox.tests.releases;
 
 import org.junit.jupiter.api.Nested;
 
-/** Runs {@link RollingUpgrade} for each release in compatibility/jars. */
+/** Runs {@link RollingUpgrade} for each release since the third. */
 class RollingUpgradeIT {
 
     @Nested
@@ -30,6 +30,13 @@ class RollingUpgradeIT {
     class FromTheSixthRelease extends RollingUpgrade {
         FromTheSixthRelease() {
             super("fa31292d", 7);
+        }
+    }
+
+    @Nested
+    class FromTheSeventhRelease extends RollingUpgrade {
+        FromTheSeventhRelease() {
+            super("d9af9800", 7);
         }
     }
 }

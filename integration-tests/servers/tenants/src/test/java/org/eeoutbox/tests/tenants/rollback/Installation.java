@@ -26,6 +26,7 @@ import org.eeoutbox.lab.OutboxScripts;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine;
@@ -122,8 +123,7 @@ final class Installation implements AutoCloseable {
         }
         if (released) {
             for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(
-                        Path.of("../../../compatibility/jars", COMMITS.get(release), "outbox-" + module + ".jar"));
+                war.withLibrary(ReleasedJars.of(COMMITS.get(release), module));
             }
         }
         server.deploy(war.path());

@@ -1,0 +1,26 @@
+package org.eeoutbox.lab;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The core jars of earlier releases. Only for the full tier, since building them needs the git history. */
+@NullMarked
+public final class ReleasedJars {
+
+    private ReleasedJars() {}
+
+    /** Returns the jar of {@code api}, {@code jpa} or {@code ejb-relay}, and builds the release unless it is cached. */
+    public static Path of(String commit, String module) throws IOException {
+        Path compatibility = Checkout.root().resolve("compatibility");
+        Path jar = compatibility.resolve(Path.of("jars", commit, "outbox-" + module + ".jar"));
+        if (Files.notExists(jar)) {
+            String script = compatibility.resolve("build-release").toString();
+            String repository = "-Dmaven.repo.local=" + Maven.ofThisBuild().repository();
+            Command.run(Files.createDirectories(Path.of("target")), List.of(script, commit, repository));
+        }
+        return jar;
+    }
+}
