@@ -307,7 +307,7 @@ abstract class ScheduleContract {
 
     @Test
     void theApplicationsRoleCannotReadContent() throws SQLException {
-        assumeTrue(!schema.dialect().name().equals("h2"), "H2 has no roles script");
+        assumeTrue(!as("outbox_application").equals(owner()), "H2 and a scratch schema have no roles");
         append(scheduled("1", FUTURE));
         try (Connection connection = as("outbox_application").getConnection()) {
             for (String column : List.of("payload", "headers", "error", "*")) {

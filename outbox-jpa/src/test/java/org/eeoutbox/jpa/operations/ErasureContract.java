@@ -263,7 +263,8 @@ abstract class ErasureContract extends FairnessContract {
             // InnoDB refreshes its list of transactions only after 100 ms without a reader.
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(200))
-                    .until(() -> erasure.isDone() || count(lockWaits()) > 0);
+                    .until(() ->
+                            erasure.isDone() || count(lockWaits(schema.dialect().name())) > 0);
             assertThat(count("outbox_event")).isOne();
             Failed nack = new Failed(claim.events().get(0), true, "kind", "error", Optional.empty(), true);
             claim.settle(new Outcome(List.of(), List.of(nack)));
@@ -273,8 +274,8 @@ abstract class ErasureContract extends FairnessContract {
                 .isZero();
     }
 
-    private String lockWaits() {
-        return switch (schema.dialect().name()) {
+    static String lockWaits(String dialect) {
+        return switch (dialect) {
             case "h2" -> "information_schema.sessions WHERE blocker_id IS NOT NULL";
             case "postgresql" -> "pg_stat_activity WHERE wait_event_type = 'Lock'";
             default -> "information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";

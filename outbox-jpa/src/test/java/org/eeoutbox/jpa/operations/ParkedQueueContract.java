@@ -164,11 +164,16 @@ abstract class ParkedQueueContract extends ParkingContract {
                 ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relid = to_regclass('outbox_event')"
                 : "SHOW SESSION STATUS LIKE 'Handler_read%'";
         return new SqlRunner(as("outbox_relay"), schema::context, Duration.ofMinutes(1)).commit(sql -> {
+            // A pooled session still has the counts of its earlier transactions.
+            long before = sum(sql, counters);
             work.in(sql);
-            return sql.list(row -> row.getLong(2), counters).stream()
-                    .reduce(Long::sum)
-                    .orElseThrow();
+            return sum(sql, counters) - before;
         });
+    }
+
+    private static long sum(Sql sql, String counters) throws SQLException {
+        List<Long> values = sql.list(row -> row.getLong(2), counters);
+        return values.stream().reduce(Long::sum).orElseThrow();
     }
 
     @Test

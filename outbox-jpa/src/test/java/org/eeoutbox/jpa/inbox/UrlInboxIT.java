@@ -1,0 +1,18 @@
+package org.eeoutbox.jpa.inbox;
+
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.ScratchSchema;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@NullMarked
+class UrlInboxIT extends InboxContract {
+
+    @RegisterExtension
+    static final ScratchSchema SCRATCH = new ScratchSchema();
+
+    @Override
+    DataSource dataSource() {
+        return SCRATCH.dataSource();
+    }
+}

@@ -1,0 +1,28 @@
+package org.eeoutbox.jpa.operations;
+
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.ScratchSchema;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@NullMarked
+class UrlParkingIT extends TenantErasureContract {
+
+    @RegisterExtension
+    static final ScratchSchema SCRATCH = new ScratchSchema();
+
+    @Override
+    DataSource owner() {
+        return SCRATCH.dataSource();
+    }
+
+    @Override
+    DataSource as(String role) {
+        return SCRATCH.dataSource();
+    }
+
+    @Override
+    DataSource asEraser() {
+        return SCRATCH.dataSource();
+    }
+}
