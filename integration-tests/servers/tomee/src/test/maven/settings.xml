@@ -4,7 +4,7 @@
     <mirror>
       <id>only-central</id>
       <mirrorOf>*,!central</mirrorOf>
-      <url>https://repo.maven.apache.org/maven2</url>
+      <url>https://blocked.invalid/</url>
       <blocked>true</blocked>
     </mirror>
   </mirrors>

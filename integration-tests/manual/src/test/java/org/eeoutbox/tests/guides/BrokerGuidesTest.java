@@ -157,7 +157,7 @@ class BrokerGuidesTest {
 
     @Test
     void theAmqpConnectorIsDeclaredAsInTheTestsOnPayara() {
-        String dependency = AMQP.block("xml", "<dependency>");
+        String dependency = AMQP.block("xml", "smallrye-reactive-messaging-amqp");
         String version = dependency.replaceFirst("(?s).*<version>(.*)</version>.*", "$1");
 
         assertThat(Guide.read("pom.xml")).contains("<smallrye-messaging.version>" + version + "<");
@@ -165,6 +165,13 @@ class BrokerGuidesTest {
                         .replace("${smallrye-messaging.version}", version)
                         .replace("<scope>runtime</scope>", ""))
                 .containsIgnoringWhitespaces(dependency);
+    }
+
+    @Test
+    void protonHasTheVersionOfTheTests() {
+        String version = AMQP.block("xml", "proton-j").replaceFirst("(?s).*<version>(.*)</version>.*", "$1");
+
+        assertThat(Guide.read("pom.xml")).contains("<proton.version>" + version + "<");
     }
 
     /** Without a consumer, the deployment fails unless the keys give the channel a connector. */
