@@ -16,6 +16,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RelayQuarantineTest extends RelayFixture {
@@ -161,6 +162,7 @@ class RelayQuarantineTest extends RelayFixture {
     }
 
     @Test
+    @Tag("smoke")
     void anOutageOfTenMinutesCountsNoAttempt() {
         for (int i = 0; i < 50_000; i++) {
             store.append(new ShardId(CHANNEL, i % 8), "a" + i % 1000);
@@ -272,6 +274,7 @@ class RelayQuarantineTest extends RelayFixture {
 
     /** As Kafka's connector does, which tries for longer than the relay waits. */
     @Test
+    @Tag("smoke")
     void aPartOfTheChannelThatSaysTooLateThatItIsAwayCostsNoAttempt() {
         OutboxEvent away = store.append(SHARD, "a");
         List<CompletableFuture<Void>> answers = new CopyOnWriteArrayList<>();
@@ -310,6 +313,7 @@ class RelayQuarantineTest extends RelayFixture {
     }
 
     @Test
+    @Tag("smoke")
     void anEventThatIsNeverAnsweredCountsOnceTheChannelHasTakenOthers() {
         OutboxEvent silent = store.append(SHARD, "a");
         broker.behaviour = (self, event) -> {

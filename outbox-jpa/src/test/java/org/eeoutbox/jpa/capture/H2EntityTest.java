@@ -5,7 +5,9 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class H2EntityTest extends EntityContract {
 
     private final JdbcDataSource source = new JdbcDataSource();

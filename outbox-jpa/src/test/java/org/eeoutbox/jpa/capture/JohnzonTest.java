@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications whose default JSON-B and JSON-P providers are Apache Johnzon's, with and without Yasson behind them. */
 @NullMarked
+@Tag("smoke")
 class JohnzonTest {
 
     private static final Logger LOG = Logger.getLogger("org.eeoutbox.capture");

@@ -23,9 +23,11 @@ import org.eeoutbox.jpa.store.TableNames;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Capture in an EclipseLink unit with multitenant entities. The mapping is adapted while no tenant is set, as at startup. */
+@Tag("smoke")
 class MultitenantTest {
 
     @Entity(name = "Invoice")

@@ -42,6 +42,7 @@ import org.eeoutbox.spi.OutboxStore.Limits;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -77,6 +78,7 @@ abstract class ScheduleContract {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("smoke")
     void aProviderCancelsOnlyTheAggregatesEventsOfTheType(Provider provider) throws SQLException {
         append(
                 scheduled("é' 1", PAST),

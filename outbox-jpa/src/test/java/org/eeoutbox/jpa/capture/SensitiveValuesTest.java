@@ -21,6 +21,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ public class SensitiveValuesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("smoke")
     void aSensitiveValueNeverAppearsInStoredBytes(boolean jsonb) {
         PayloadSerializer serializer = jsonb ? JSONB : CUSTOM;
         Protection protection = new Protection(serializer, KEYS);
@@ -214,6 +216,7 @@ public class SensitiveValuesTest {
     }
 
     @Test
+    @Tag("smoke")
     void sharedObjectsThatExpandWithoutBoundAreRefused() {
         Object tree = "leaf";
         for (int i = 0; i < 60; i++) {

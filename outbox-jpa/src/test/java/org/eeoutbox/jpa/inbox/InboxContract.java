@@ -36,6 +36,7 @@ import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the inbox must do on every database: each effect once, whoever brings the event, and whatever fails. */
@@ -62,6 +63,7 @@ abstract class InboxContract {
     }
 
     @Test
+    @Tag("smoke")
     void sixtyFourThreadsDeliverEveryEventTwiceAndEachEffectHappensOnce() throws Exception {
         List<ReceivedEvent> deliveries = twice(events(EVENTS));
         Consumers consumers = new Consumers(deliveries, () -> false);

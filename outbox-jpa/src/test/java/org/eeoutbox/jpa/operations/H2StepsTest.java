@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.operations;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class H2StepsTest extends StackTraceContract {
 
     @AutoClose("dispose")

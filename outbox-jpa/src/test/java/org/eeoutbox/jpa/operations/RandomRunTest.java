@@ -4,10 +4,12 @@ import java.sql.SQLException;
 import java.util.stream.LongStream;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** For a longer search, set {@code -Doutbox.tests.seeds=300}. */
+@Tag("smoke")
 class RandomRunTest {
 
     @AutoClose("dispose")

@@ -24,6 +24,7 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -123,6 +124,7 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     @Test
+    @Tag("smoke")
     void aLargeTenantIsErasedInShortTransactions() throws SQLException {
         tables.blocked("acme/long", 2_500);
         tables.execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"

@@ -45,6 +45,7 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -166,6 +167,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** As a process that is stopped while the rows of its claim are on their way: its transaction does not stand still. */
     @Test
+    @Tag("smoke")
     void aHolderThatStopsReadingLosesItsShard() throws Exception {
         for (int i = 0; i < 40; i++) {
             insert("orders", 3, "a" + i, 1, "x".repeat(1_000_000));
@@ -194,6 +196,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** As an operator whose process is stopped, or a relay that settles late. */
     @Test
+    @Tag("smoke")
     void whoeverWaitedForAShardAndStandsStillLosesItToo() throws SQLException {
         insert("orders", 3, "a", 1, "x");
         OutboxStore other = store(8);
@@ -239,6 +242,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** A driver with a read time-out would give up on a statement that moved them all. */
     @Test
+    @Tag("smoke")
     void manyEventsThatStandBehindAnotherComeBackInParts() throws SQLException {
         execute("CREATE FUNCTION refuse_many() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
                 + " IF (SELECT COUNT(*) FROM moved) > 1000 THEN RAISE 'too many'; END IF; RETURN NULL; END $$");
@@ -313,6 +317,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
      * to come before the minute is over after which claims read everything.
      */
     @Test
+    @Tag("smoke")
     void whatCommitsLateIsFoundInTime() throws Exception {
         Set<String> committed = ConcurrentHashMap.newKeySet();
         Set<String> found = ConcurrentHashMap.newKeySet();
@@ -370,6 +375,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** Its successors may have left by then. */
     @Test
+    @Tag("smoke")
     void anEventThatIsLeftOutStaysSoThroughACrash() throws SQLException {
         for (int i = 0; i < 5; i++) {
             String aggregate = "a" + i;
@@ -398,6 +404,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     /** What it had committed last may be lost, and positions be given out again. */
     @Test
+    @Tag("smoke")
     void aServerThatHasRecoveredFromACrashCountsAsAnother() throws SQLException {
         String writers = "SELECT writers FROM ("
                 + firstStatement(sql -> schema().dialect().newClaimReader().lock(sql, SHARD, Duration.ofSeconds(5)))

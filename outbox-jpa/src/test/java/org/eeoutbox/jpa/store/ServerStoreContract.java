@@ -24,6 +24,7 @@ import org.eeoutbox.spi.OutboxStore.Limits;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the store must do on a database that is a server of its own, and outlives a relay. */
@@ -84,6 +85,7 @@ abstract class ServerStoreContract extends JdbcOutboxStoreContract {
 
     /** It may not hold the shard, but it holds the rows that it settles. */
     @Test
+    @Tag("smoke")
     void whoeverSettlesLateAndStandsStillLosesItsRows() throws SQLException {
         insert("orders", 3, "a", 1, "x");
         OutboxStore other = store(8);

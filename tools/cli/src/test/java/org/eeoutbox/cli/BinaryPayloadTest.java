@@ -19,12 +19,14 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Most of these payloads are valid UTF-8. */
+@Tag("smoke")
 class BinaryPayloadTest {
 
     private static final UUID ID = new UUID(3, 3);

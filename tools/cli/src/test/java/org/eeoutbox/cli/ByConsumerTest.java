@@ -12,9 +12,11 @@ import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators name events by their own IDs and failures by their consumers. Order 42 has 2,000 events, and shipping fails on the 701st. */
+@Tag("smoke")
 class ByConsumerTest {
 
     private static final String POISON = "00000000-0000-0001-0000-000000000701";

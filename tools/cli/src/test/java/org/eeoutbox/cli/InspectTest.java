@@ -12,9 +12,11 @@ import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands inspect and reprocess. Order 42 has one published event, which shipping has processed and billing has parked. */
+@Tag("smoke")
 class InspectTest {
 
     private static final UUID EVENT = new UUID(1, 1);

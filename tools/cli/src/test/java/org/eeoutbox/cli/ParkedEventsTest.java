@@ -13,9 +13,11 @@ import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands in a consumer's database, which has the channel orders@billing but not orders. */
+@Tag("smoke")
 class ParkedEventsTest {
 
     private static final String ORIGINAL = "019aa000-0000-7000-8000-000000000001";

@@ -12,9 +12,11 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What status and doctor say while billing is sick or paused. It shares the local channel orders with shipping, and both park. */
+@Tag("smoke")
 class SickConsumerStatusTest {
 
     private static final String BILLING = "orders@billing";

@@ -13,6 +13,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Billing and shipping have both failed: on a parked event each, and on a shared one that has billing's error. */
 @NullMarked
+@Tag("smoke")
 class TwoFailingConsumersTest {
 
     private static final String SHARED = "00000000-0000-0001-0000-000000000001";

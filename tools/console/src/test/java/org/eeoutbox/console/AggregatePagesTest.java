@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The search box, the aggregate's page, and reprocessing. */
+@Tag("smoke")
 class AggregatePagesTest extends EmbeddedConsole {
 
     private static Reply search(Client client, String text) {

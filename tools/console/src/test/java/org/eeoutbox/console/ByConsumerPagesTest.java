@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pages name events by their own IDs and failures by their consumers. Order 42 has 2,000 events, and shipping fails on the 701st. */
+@Tag("smoke")
 class ByConsumerPagesTest extends EmbeddedConsole {
 
     private static final String POISON = "00000000-0000-0001-0000-000000000701";

@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.relay.RelayStatus.Channel;
 import org.eeoutbox.internal.relay.RelayStatus.Sample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the pages say while a consumer hangs, is down or is paused. */
+@Tag("smoke")
 class SickConsumerPagesTest extends EmbeddedConsole {
 
     @Test

@@ -9,10 +9,12 @@ import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("smoke")
 class TenantPagesTest extends EmbeddedConsole {
 
     private static final Client CLIENT = new Client(BASE.resolve(TenantStores.PATH), "operator");

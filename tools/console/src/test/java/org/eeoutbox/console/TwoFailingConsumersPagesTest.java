@@ -8,12 +8,14 @@ import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Billing and shipping have both failed: on a parked event each, and on a shared one that has billing's error. */
 @NullMarked
+@Tag("smoke")
 class TwoFailingConsumersPagesTest extends EmbeddedConsole {
 
     private static final String BOTH = ": 'billing', 'shipping'.";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -180,6 +181,7 @@ class PgOutputTest {
     /** Whatever comes is read or refused, at once and in no more memory than it has: a length is never believed. */
     @ParameterizedTest
     @MethodSource("messages")
+    @Tag("smoke")
     void aSpoiledMessageIsReadOrRefused(byte[] whole) {
         Random random = new Random(whole.length);
         int refused = 0;

@@ -20,10 +20,12 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.spi.Upcaster;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes that no sample shows. Each nested class checks an application against the file of the released one. */
+@Tag("smoke")
 class ContractEvolutionTest {
     private static final String OUTGOING = "mp.messaging.outgoing.bills.";
     private static final String INCOMING = "mp.messaging.incoming.carts.";

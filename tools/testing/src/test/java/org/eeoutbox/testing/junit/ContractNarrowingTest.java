@@ -18,11 +18,13 @@ import java.util.UUID;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two classes write the same sample. Giving one's record to the other's type stands for changing the class. */
 @OutboxTest(beans = ContractNarrowingTest.Pets.class, config = "mp.messaging.incoming.pets.connector=smallrye-kafka")
+@Tag("smoke")
 class ContractNarrowingTest {
     private static final UUID ID = new UUID(0, 1);
     private static final URI PHOTO = URI.create("photos/1");

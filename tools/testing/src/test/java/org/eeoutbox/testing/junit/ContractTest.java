@@ -18,10 +18,12 @@ import org.eeoutbox.testing.junit.Releases.Wider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each nested class deploys a changed application, and checks it against the file of the first release. */
+@Tag("smoke")
 class ContractTest {
     private static final BigDecimal TOTAL = new BigDecimal("19.99");
     private static final First.Placed PLACED = new First.Placed("42", TOTAL);

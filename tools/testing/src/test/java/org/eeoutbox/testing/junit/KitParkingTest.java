@@ -11,11 +11,13 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.junit.Shop.FeeCharged;
 import org.eeoutbox.testing.junit.Shop.OrderPlaced;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = Shop.class,
         config = {"outbox.consumer.on-failure=park", "outbox.consumer.payments.on-failure=quarantine"})
+@Tag("smoke")
 class KitParkingTest {
     @Inject
     TestOutbox outbox;

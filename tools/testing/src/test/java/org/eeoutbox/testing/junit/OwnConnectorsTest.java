@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without Reactive Messaging, the outbox also calls the methods that take text from its own connectors. */
 @OutboxTest(
         beans = {Shop.class, OwnConnectorsTest.Notes.class},
         config = "mp.messaging.incoming.notes.connector=outbox-jms")
+@Tag("smoke")
 class OwnConnectorsTest {
 
     @ApplicationScoped

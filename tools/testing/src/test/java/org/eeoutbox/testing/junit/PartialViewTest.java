@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The consumer takes only some of an event's fields, and the producer omits those that are null. */
 @NullMarked
 @OutboxTest(beans = PartialViewTest.App.class, config = "mp.messaging.incoming.orders.connector=smallrye-kafka")
+@Tag("smoke")
 public class PartialViewTest {
 
     public static class App {

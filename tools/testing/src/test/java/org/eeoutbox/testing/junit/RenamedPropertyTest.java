@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(beans = Releases.RenamedField.class)
+@Tag("smoke")
 class RenamedPropertyTest {
 
     @Test

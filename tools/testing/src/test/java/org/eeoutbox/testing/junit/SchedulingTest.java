@@ -30,11 +30,13 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.Outboxed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = SchedulingTest.Library.class,
         config = {"outbox.inbox.desk.order=reject", "mp.messaging.outgoing.fees.connector=smallrye-kafka"})
+@Tag("smoke")
 class SchedulingTest {
 
     public static final class Library {

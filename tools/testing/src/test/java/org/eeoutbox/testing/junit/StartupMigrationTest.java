@@ -21,12 +21,14 @@ import org.eeoutbox.testing.internal.Deployment;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application that runs Flyway for PostgreSQL when it starts. */
 @NullMarked
+@Tag("smoke")
 class StartupMigrationTest {
 
     @ParameterizedTest

@@ -40,12 +40,14 @@ import org.eeoutbox.tests.delivery.Incident.Placed;
 import org.eeoutbox.tests.delivery.Incident.Returned;
 import org.eeoutbox.tests.delivery.Incident.Viewed;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The view of an aggregate agrees with the effects of real consumers. */
 @OutboxTest(
         beans = Incident.class,
         config = {"outbox.consumer.orders.on-failure=park", "outbox.consumer.payments.on-failure=park"})
+@Tag("smoke")
 class AggregateViewTest {
 
     private static final Intent WHY = Intent.because("OPS-17");

@@ -12,11 +12,13 @@ import java.util.function.LongSupplier;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = SickConsumers.class,
         config = {SickConsumers.CHANNELS, "outbox.relay.backlog-share=25%"})
+@Tag("smoke")
 class BacklogShareTest extends SickConsumerCase {
 
     @Test

@@ -18,6 +18,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.payments.on-failure=skip",
             "outbox.consumer.payments.slow-after=1h"
         })
+@Tag("smoke")
 class BatchCommitsTest {
 
     record Notice() {}

@@ -29,6 +29,7 @@ import org.eeoutbox.tests.delivery.Edges.Shipped;
 import org.eeoutbox.tests.delivery.Ledger.Booked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.shipments.slow-after=1h",
             "outbox.consumer.bookings.on-failure=quarantine"
         })
+@Tag("smoke")
 class BatchEdgesTest {
 
     @Inject

@@ -27,6 +27,7 @@ import org.eeoutbox.tests.delivery.Purchases.Purchase;
 import org.eeoutbox.tests.delivery.Purchases.Wallet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.crowded.slow-after=1h",
             "outbox.consumer.crowded.spare-threads=0"
         })
+@Tag("smoke")
 class BatchEqualityTest {
 
     private static final List<String> FOUR = List.of("a1", "b1", "c1", "d1");

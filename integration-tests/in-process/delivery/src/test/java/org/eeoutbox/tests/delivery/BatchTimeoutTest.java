@@ -16,10 +16,12 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a transaction's timeout, the server rolls it back during the call, and gives its connection to the next one. */
 @OutboxTest(beans = BatchTimeoutTest.App.class)
+@Tag("smoke")
 public class BatchTimeoutTest {
 
     public static class App {}

@@ -31,6 +31,7 @@ import org.eeoutbox.tests.delivery.Ledger.Booked;
 import org.eeoutbox.tests.delivery.Ledger.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,6 +68,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.slow-after=1h",
             "outbox.consumer.bookings.on-failure=quarantine"
         })
+@Tag("smoke")
 public class BatchesTest {
 
     /** The {@code slow-after} of the channel {@code slow}, and the {@code timeout} of {@code timed}. */

@@ -32,6 +32,7 @@ import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @OutboxTest(
         beans = CallEndingsTest.App.class,
         config = {"outbox.channels=calls", "outbox.attempts.max=5"})
+@Tag("smoke")
 public class CallEndingsTest {
 
     enum Ending {

@@ -25,6 +25,7 @@ import org.eeoutbox.testing.junit.ConsumerFailedException;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Consumers that catch an SQL error, on the kit's H2. */
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.lenient.connector=smallrye-kafka",
             "outbox.consumer.lenient.aborted-transaction=accept"
         })
+@Tag("smoke")
 public class CaughtErrorsTest {
 
     private static final CyclicBarrier BOTH_LOCKED = new CyclicBarrier(2);

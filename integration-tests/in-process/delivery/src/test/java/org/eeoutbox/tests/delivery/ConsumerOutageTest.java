@@ -18,6 +18,7 @@ import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With the circuit breaker, an outage of billing's service needs no operator. A retry is due only when the test makes it so. */
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.slow-after=1d",
             "outbox.consumer.circuit-breaker=true"
         })
+@Tag("smoke")
 class ConsumerOutageTest extends SickConsumerCase {
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);

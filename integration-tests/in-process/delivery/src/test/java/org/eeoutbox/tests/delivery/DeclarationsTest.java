@@ -23,6 +23,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Consumers that inherit, override or implement their method. The servers' {@code ShapesIT} has the whole table. */
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.notes.connector=outbox-kafka",
             "mp.messaging.incoming.overloaded.connector=outbox-kafka"
         })
+@Tag("smoke")
 public class DeclarationsTest {
 
     public static class App {

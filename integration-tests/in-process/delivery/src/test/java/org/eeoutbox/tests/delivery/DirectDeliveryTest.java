@@ -22,6 +22,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a channel with {@code on-failure=quarantine} does not park. */
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.on-failure=quarantine",
             "outbox.consumer.payments.concurrency=2"
         })
+@Tag("smoke")
 public class DirectDeliveryTest {
 
     static volatile Consumer<String> billing;

@@ -24,6 +24,7 @@ import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.returns.batch-size=10",
             "outbox.consumer.refunds@billing.park-slower-than=1s"
         })
+@Tag("smoke")
 class DiversionTest extends SickConsumerCase {
 
     private static final List<String> MANY = aggregates("a", 24);

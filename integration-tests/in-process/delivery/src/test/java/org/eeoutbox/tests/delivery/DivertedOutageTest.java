@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The circuit breaker beside a diversion. A call becomes slow only when the test lets five minutes pass. */
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.slow-after=5min",
             "outbox.consumer.circuit-breaker=true"
         })
+@Tag("smoke")
 class DivertedOutageTest extends SickConsumerCase {
 
     private static final Duration SLOW_AFTER = Duration.ofMinutes(5);

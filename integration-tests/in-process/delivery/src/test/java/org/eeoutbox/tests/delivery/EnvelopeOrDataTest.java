@@ -21,6 +21,7 @@ import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "outbox.consumer.records.type-header=type",
             "outbox.consumer.records.on-failure=park"
         })
+@Tag("smoke")
 public class EnvelopeOrDataTest {
 
     public static class App {

@@ -30,6 +30,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What other producers' serializers write. {@code DefaultRouterIT} has the records of Debezium's real converters. */
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.off.connector=smallrye-kafka",
             "outbox.consumer.off.connect-json=false"
         })
+@Tag("smoke")
 public class ForeignPayloadsTest {
 
     public static class App {

@@ -35,6 +35,7 @@ import org.eeoutbox.operations.Repair;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records as Debezium's outbox router writes them pass through the delivery engine, the inbox, batches and parking. */
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.on-failure=park",
             "outbox.consumer.orders.batch-size=10"
         })
+@Tag("smoke")
 public class ForeignRecordsTest {
 
     public static class App {

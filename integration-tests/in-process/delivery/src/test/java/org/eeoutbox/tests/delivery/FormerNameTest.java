@@ -33,6 +33,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Up to release 5, an override that repeats only {@code @Incoming} has parked its events under the name of its class. */
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
             "outbox.channel.payments@Billing.max-rate=9000",
             "outbox.inbox.Mailer.order=reject"
         })
+@Tag("smoke")
 public class FormerNameTest {
 
     private static final Set<String> POISON = ConcurrentHashMap.newKeySet();

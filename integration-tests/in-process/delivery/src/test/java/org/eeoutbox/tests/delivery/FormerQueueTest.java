@@ -26,10 +26,12 @@ import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The copies under a consumer's former name, on a node that has neither a relay nor a heartbeat. */
 @OutboxTest(beans = FormerQueueTest.App.class, config = "outbox.consumer.on-failure=park")
+@Tag("smoke")
 public class FormerQueueTest {
 
     private static final String FORMER = "payments@Billing";

@@ -23,12 +23,14 @@ import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which events may pass their aggregate's parked copies. No relay runs, so the copies stay where they are. */
 @OutboxTest(
         beans = HoldTest.App.class,
         config = {"outbox.consumer.on-failure=park", "outbox.inbox.strict.order=reject"})
+@Tag("smoke")
 public class HoldTest {
 
     private static final List<String> CHANNELS = List.of("payments@lenient", "payments@strict");

@@ -24,6 +24,7 @@ import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "outbox.consumer.reports.batch-size=5",
             "outbox.inbox.projection.order=reject"
         })
+@Tag("smoke")
 public class InheritedNameTest {
 
     public static class App {

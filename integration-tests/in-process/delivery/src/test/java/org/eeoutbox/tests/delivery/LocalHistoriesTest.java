@@ -32,6 +32,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.shared.unknown-types=keep",
             "outbox.inbox.ledger.order=reject"
         })
+@Tag("smoke")
 public class LocalHistoriesTest {
 
     static final List<String> CALLS = new CopyOnWriteArrayList<>();

@@ -27,6 +27,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.single.concurrency=1",
             "outbox.consumer.single.spare-threads=0"
         })
+@Tag("smoke")
 public class LocalIsolationTest {
 
     static final List<String> CALLS = new CopyOnWriteArrayList<>();

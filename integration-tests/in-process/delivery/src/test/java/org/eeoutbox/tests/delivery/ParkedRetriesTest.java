@@ -27,6 +27,7 @@ import org.eeoutbox.tests.delivery.Retried.Paid;
 import org.eeoutbox.tests.delivery.Retried.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retry policies with {@code on-failure=quarantine}. */
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.on-failure=quarantine",
             "outbox.consumer.payments@Mailer.retry-after=java.net.SocketException:1h"
         })
+@Tag("smoke")
 class ParkedRetriesTest {
 
     private static final Duration HOUR = Duration.ofHours(1);

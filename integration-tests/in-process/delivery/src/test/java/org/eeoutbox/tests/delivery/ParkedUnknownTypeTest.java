@@ -21,6 +21,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two releases of one application. The second gets the copy that the first has quarantined. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Tag("smoke")
 public class ParkedUnknownTypeTest {
 
     private static final String PARKS = "outbox.consumer.payments.on-failure=quarantine";

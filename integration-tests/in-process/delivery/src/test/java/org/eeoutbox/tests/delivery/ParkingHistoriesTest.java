@@ -23,6 +23,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "mp.messaging.incoming.lossy.connector=smallrye-kafka",
             "outbox.consumer.lossy.on-failure=skip"
         })
+@Tag("smoke")
 public class ParkingHistoriesTest {
 
     static final Set<String> FAILING = ConcurrentHashMap.newKeySet();

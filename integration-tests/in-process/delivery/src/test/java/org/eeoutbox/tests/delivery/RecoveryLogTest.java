@@ -19,6 +19,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Retried.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.log.aggregate-id=true",
             "outbox.consumer.orders.on-failure=park"
         })
+@Tag("smoke")
 class RecoveryLogTest {
 
     private static final Logger LOGGER = Logger.getLogger("org.eeoutbox");

@@ -7,12 +7,14 @@ import static org.eeoutbox.tests.delivery.SickConsumers.shipped;
 import java.time.Duration;
 import java.util.List;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With {@code order=reject}, parking a broker's message needs a row of the inbox that the message's own call has locked. */
 @OutboxTest(
         beans = SickConsumers.class,
         config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.inbox.billing.order=reject"})
+@Tag("smoke")
 class RejectedGapsHangTest extends SickConsumerCase {
 
     @Test

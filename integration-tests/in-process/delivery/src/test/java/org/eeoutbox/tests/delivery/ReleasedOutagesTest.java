@@ -23,6 +23,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.on-failure=park",
             "outbox.consumer.orders@billing.circuit-breaker=true"
         })
+@Tag("smoke")
 public class ReleasedOutagesTest {
 
     public static class App {

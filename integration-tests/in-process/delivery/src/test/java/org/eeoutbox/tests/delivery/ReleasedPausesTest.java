@@ -27,6 +27,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = ReleasedPausesTest.App.class,
         config = {"outbox.shards=8", "outbox.consumer.shipments.on-failure=park"})
+@Tag("smoke")
 public class ReleasedPausesTest {
 
     private static final Intent WHY = Intent.because("upgrade");

@@ -24,6 +24,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = ReleasedRequestsTest.App.class,
         config = {"outbox.shards=8", "outbox.inbox.billing.order=reject", "outbox.consumer.shipments.on-failure=park"})
+@Tag("smoke")
 public class ReleasedRequestsTest {
 
     public static class App {

@@ -28,6 +28,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.on-failure=park",
             "outbox.consumer.orders.on-failure=park"
         })
+@Tag("smoke")
 public class ReleasedTenantsTest {
 
     private static final String ODD = "a/b% é漢";

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import javax.naming.InitialContext;
 import javax.sql.DataSource;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Slow calls leave the application room in its pool of 20, and otherwise run as they do in a pool without limit. */
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
         beans = SickConsumers.class,
         config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.consumer.refunds.on-failure=retry"
         })
+@Tag("smoke")
 class SharedPoolTest extends SickConsumerCase {
 
     private static final Duration SLOW_AFTER = Duration.ofSeconds(5);

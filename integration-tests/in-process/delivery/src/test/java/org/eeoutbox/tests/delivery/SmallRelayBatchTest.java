@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The relay's two workers may each have one event in flight, which is fewer than the calls that hang. */
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.on-failure=park",
             "outbox.consumer.refunds.on-failure=retry"
         })
+@Tag("smoke")
 class SmallRelayBatchTest extends SickConsumerCase {
 
     private static final Duration SLOW_AFTER = Duration.ofSeconds(5);

@@ -17,10 +17,12 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A class was one consumer up to release 5, and its methods have since inherited two names. */
 @OutboxTest(beans = SplitFormerNameTest.App.class, config = "outbox.consumer.on-failure=park")
+@Tag("smoke")
 public class SplitFormerNameTest {
 
     private static final String FORMER = "payments@Till";

@@ -14,11 +14,13 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An {@code @Idempotent} base class or interface has further methods besides its consumer. */
 @NullMarked
 @OutboxTest(beans = TemplateMethodTest.App.class, config = "mp.messaging.incoming.notes.connector=outbox-kafka")
+@Tag("smoke")
 public class TemplateMethodTest {
 
     public static class App {

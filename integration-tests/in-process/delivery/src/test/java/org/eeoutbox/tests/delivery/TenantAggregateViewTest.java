@@ -16,6 +16,7 @@ import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One tenant's events are no evidence for another's. */
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.parking.on-failure=park",
             "outbox.consumer.orders.on-failure=park"
         })
+@Tag("smoke")
 class TenantAggregateViewTest {
 
     @Inject

@@ -28,6 +28,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Acme has a database of its own, and globex uses the default store. With the real relays and delivery engine. */
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.batched.slow-after=1h",
             "outbox.consumer.orders.on-failure=quarantine"
         })
+@Tag("smoke")
 class TenantDatabasesTest {
 
     private static final String EFFECTS = "SELECT name FROM effect ORDER BY id";

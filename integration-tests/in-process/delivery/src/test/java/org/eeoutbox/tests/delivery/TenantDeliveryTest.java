@@ -28,6 +28,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tenants in one store, with the real relay and delivery engine. */
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.on-failure=quarantine",
             "outbox.consumer.orders.slow-after=1h"
         })
+@Tag("smoke")
 class TenantDeliveryTest {
 
     @Inject

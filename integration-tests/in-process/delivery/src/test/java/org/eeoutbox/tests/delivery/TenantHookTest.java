@@ -17,10 +17,12 @@ import org.eeoutbox.spi.Tenants;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which transactions get {@link Tenants#afterBegin}, here of a produced bean that begins transactions itself. */
 @OutboxTest(beans = TenantHookTest.Shop.class)
+@Tag("smoke")
 class TenantHookTest {
 
     @Inject

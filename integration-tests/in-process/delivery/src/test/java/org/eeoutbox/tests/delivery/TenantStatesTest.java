@@ -50,6 +50,7 @@ import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.eeoutbox.tests.delivery.TenantShop.Paid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Unavailable and retired tenants, with the real relay and delivery engine. One attempt would quarantine or skip an event. */
@@ -76,6 +77,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.batched.batch-size=5",
             "outbox.consumer.orders.slow-after=100ms"
         })
+@Tag("smoke")
 class TenantStatesTest {
 
     private static final Set<String> RETIRED = ConcurrentHashMap.newKeySet();

@@ -26,6 +26,7 @@ import org.eeoutbox.tests.delivery.TenantShop.Paid;
 import org.eeoutbox.tests.delivery.TenantShop.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user's test can do with tenants. */
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.parking.on-failure=quarantine",
             "outbox.attempts.max=100"
         })
+@Tag("smoke")
 class TenantsKitTest {
 
     @Inject

@@ -16,6 +16,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Paid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A consumer without a {@code Tenants} bean, whose producer has one. */
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.batch-size=5",
             "outbox.inbox.billing.order=reject"
         })
+@Tag("smoke")
 class TenantsWithoutBeanTest {
 
     @ApplicationScoped

@@ -16,10 +16,12 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Local events that another application or version has stored in the same tables. */
 @OutboxTest(beans = UnknownEventsTest.App.class, config = "outbox.consumer.skipping.unknown-types=skip")
+@Tag("smoke")
 public class UnknownEventsTest {
 
     public static class App {

@@ -34,6 +34,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Ledger.Paid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.pair.timeout=1h",
             "outbox.consumer.pair.attempts.max=1"
         })
+@Tag("smoke")
 class VerdictsTest {
 
     /** Each call's attempt, with an exclamation mark if it is the last. */
