@@ -175,6 +175,15 @@ public interface OutboxStore {
         }
 
         /**
+         * The {@linkplain Failed#kind kind} with which the event was last settled as failed, also if that has cost it no attempt.
+         *
+         * @return empty if it never was, or if the store does not say
+         */
+        default Optional<String> errorKind() {
+            return Optional.empty();
+        }
+
+        /**
          * Whether an operator sends an event once more that was published before.
          *
          * @return {@code false} unless the store says otherwise

@@ -131,7 +131,8 @@ public record RelaySettings(
                     .filter(name -> settings.get(setting, name).isSet())
                     .findFirst()
                     .orElse(channel);
-            SettingValue maxRate = settings.get(Setting.CHANNEL_MAX_RATE, having.apply(Setting.CHANNEL_MAX_RATE));
+            SettingValue maxRate =
+                    inherited(settings, Setting.CHANNEL_MAX_RATE, having.apply(Setting.CHANNEL_MAX_RATE));
             RelayConfig.Policy policy = new RelayConfig.Policy(
                     skips(settings, having.apply(Setting.CHANNEL_ON_QUARANTINE)),
                     maxRate.is("off") ? 0 : maxRate.number(),
@@ -145,12 +146,14 @@ public record RelaySettings(
     }
 
     /** A consumer's parked events follow the setting of their channel, unless they have their own. */
-    private static boolean skips(ConfigReader settings, String channel) {
-        SettingValue value = settings.get(Setting.CHANNEL_ON_QUARANTINE, channel);
+    private static SettingValue inherited(ConfigReader settings, Setting setting, String channel) {
+        SettingValue value = settings.get(setting, channel);
         int separator = channel.indexOf(Parking.SEPARATOR);
-        if (separator > 0 && !value.isSet()) {
-            return skips(settings, channel.substring(0, separator));
-        }
+        return separator > 0 && !value.isSet() ? settings.get(setting, channel.substring(0, separator)) : value;
+    }
+
+    private static boolean skips(ConfigReader settings, String channel) {
+        SettingValue value = inherited(settings, Setting.CHANNEL_ON_QUARANTINE, channel);
         String rule = "'hold' (later events of the aggregate wait) or 'skip' (they are published)";
         return value.choice(OnQuarantine.class, rule) == OnQuarantine.SKIP;
     }

@@ -38,15 +38,17 @@ import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission;
+import org.eeoutbox.relay.delivery.isolation.CallLimits;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
+import org.eeoutbox.relay.delivery.isolation.PoolMeter;
+import org.eeoutbox.relay.delivery.isolation.PoolReserve;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
-import org.eeoutbox.relay.delivery.schedule.PoolMeter;
-import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.WorkerThreads;
@@ -115,24 +117,34 @@ public final class DeliveryEngine {
         Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true);
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
-            var events = new ChannelDeliveries(
-                    channel, routes, judge, observers, this::parked, /* isolates= */ true, nanoClock);
-            add(events, pool, defaults);
+            CallLimits limits = limitsOf(channel, defaults);
+            var admission = new CallAdmission(limits, pool, nanoClock);
+            add(
+                    new ChannelDeliveries(channel, routes, judge, observers, this::parked, admission, nanoClock),
+                    limits,
+                    defaults);
         }
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
 
-    private void add(ChannelDeliveries events, PoolReserve pool, Defaults defaults) {
+    /** Without spare threads, a slow consumer would block the others even if it were diverted. */
+    private static CallLimits limitsOf(ConsumerChannel channel, Defaults defaults) {
+        ConsumerSettings settings = channel.settings();
+        int concurrency = settings.concurrency().orElse(channel.isLocal() ? defaults.localConcurrency() : 1);
+        boolean diverts = settings.parks() && channel.consumers().size() > 1 && settings.spareThreads() > 0;
+        return new CallLimits(concurrency, settings.spareThreads(), settings.slowAfter(), settings.parks(), diverts);
+    }
+
+    private void add(ChannelDeliveries events, CallLimits limits, Defaults defaults) {
         String channel = events.channel().name();
         ConsumerSettings settings = events.channel().settings();
         boolean local = events.channel().isLocal();
-        int concurrency = settings.concurrency().orElse(local ? defaults.localConcurrency() : 1);
-        int apart = events.diverts() ? events.recipients().size() : 0;
+        int concurrency = limits.concurrency();
+        int apart = limits.diverts() ? events.recipients().size() * limits.mostCalls() : 0;
         StoreGate gate = new StoreGate(settings, clock, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
                 new CallThreads(concurrency, settings.spareThreads(), apart, threads),
-                pool,
                 clock,
                 BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
@@ -160,7 +172,8 @@ public final class DeliveryEngine {
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
                         copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
                         consumer::isPaused,
-                        /* batches= */ false);
+                        /* batches= */ false,
+                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store));
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
                 var offered = new ServedConsumer(
                         channel, consumer.name(), consumer.consumer().isIdempotent());

@@ -46,7 +46,8 @@ final class FormerChannels {
                 () -> all.stream()
                         .anyMatch(each ->
                                 each.queue().isInUse() || each.consumer().isPaused()),
-                /* batches= */ false);
+                /* batches= */ false,
+                (copy, store) -> CopyDelivery.isHeldBack(taking(all, copy.event()), copy, store));
     }
 
     private static Recipient taking(List<Heir> all, OutboxEvent copy) {

@@ -93,7 +93,8 @@ final class ClaimCycle {
         Optional<Claim> claim = Optional.empty();
         List<Send> heads = List.of();
         try {
-            claim = transaction.claim(batch, busy.isEmpty() ? limits : sizer.pastBusyChains(limits));
+            Limits read = busy.isEmpty() ? limits : sizer.pastBusyChains(limits);
+            claim = transaction.claim(batch, shard.hasHeldRetries ? ClaimSizer.pastHeldRetries(read) : read);
             if (claim.isPresent() && transaction.batches().size() == 1) {
                 sender.openWindow(); // Waiting for a connection and the first rows does not count.
             }

@@ -13,6 +13,7 @@ final class ClaimSizer {
 
     private static final long NOT_STALLED = -1;
     private static final int PROBE_ROWS = 20;
+    private static final int ROWS_BESIDE_HELD = 200;
 
     /** Not one, since half of a claim is for retries. */
     private static final int MIN_ROWS = 2;
@@ -92,6 +93,11 @@ final class ClaimSizer {
     /** Rows of busy chains must not hide the rest, so more are read than sent. */
     Limits pastBusyChains(Limits limits) {
         return new Limits(Math.max(limits.rows(), room() / MAX_SHARDS), limits.bytes(), limits.maxHold());
+    }
+
+    /** Each claim reads the held retries again. A few must not fill a small claim, and many must not make a large one costly. */
+    static Limits pastHeldRetries(Limits limits) {
+        return new Limits(ROWS_BESIDE_HELD, limits.bytes(), limits.maxHold());
     }
 
     /** Charges a claim to the throttles. */

@@ -84,6 +84,11 @@ public interface Destination {
         return false;
     }
 
+    /** Whether a retry that is due cannot be called yet. Its row stays as it is, so its wait costs no write. Must not block. */
+    default boolean holdsBack(Claimed event) {
+        return false;
+    }
+
     /** How many calls of diverted consumers are running on threads of their own. Must not block. */
     default int callsApart() {
         return 0;

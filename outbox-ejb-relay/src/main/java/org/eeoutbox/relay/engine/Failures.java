@@ -18,11 +18,14 @@ final class Failures {
     /** The kind of "error" of events that wait for a larger share of aggregates: nothing went wrong with them. */
     static final String NOT_ROLLED_OUT = "not-rolled-out";
 
-    private static final String CIRCUIT_OPEN = "circuit-open";
-
     /** Listeners would take such a postponement, which counts no attempt, for an unavailable destination. */
-    private static final Set<String> NO_ERRORS =
-            Set.of(NOT_ROLLED_OUT, Failed.UNKNOWN_TYPE, Failed.WRONG_STORE, Failed.RETRY_AFTER, CIRCUIT_OPEN);
+    private static final Set<String> NO_ERRORS = Set.of(
+            NOT_ROLLED_OUT,
+            Failed.UNKNOWN_TYPE,
+            Failed.WRONG_STORE,
+            Failed.RETRY_AFTER,
+            Decided.CIRCUIT_OPEN_ERROR,
+            Decided.FIRST_CALL_ERROR);
 
     private static final Duration LOOK_AGAIN_FOR_NEWER = Duration.ofMinutes(1);
 
@@ -89,7 +92,12 @@ final class Failures {
         String error = nack.receiver() + ": " + FailureText.withRootCause(nack.cause());
         Claimed named = nack.consumer().map(claimed::withFailedConsumer).orElse(claimed);
         if (nack.postpones()) {
-            String kind = nack.kind() == Decided.Kind.WAIT ? Failed.RETRY_AFTER : CIRCUIT_OPEN;
+            String kind =
+                    switch (nack.kind()) {
+                        case CIRCUIT_OPEN -> Decided.CIRCUIT_OPEN_ERROR;
+                        case FIRST_CALL -> Decided.FIRST_CALL_ERROR;
+                        default -> Failed.RETRY_AFTER;
+                    };
             return new Failed(named, false, kind, error, nack.retryAfter(), true);
         }
         Optional<Duration> retryAfter = nack.kind() == Decided.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();

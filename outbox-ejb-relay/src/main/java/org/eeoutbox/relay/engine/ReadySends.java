@@ -18,7 +18,7 @@ final class ReadySends {
     private final Queue<Send> retries = new PriorityQueue<>(OLDEST);
 
     void add(Send send) {
-        (send.claimed.attempts() > 0 ? retries : firstAttempts).add(send);
+        (send.claimed.isRetry() ? retries : firstAttempts).add(send);
     }
 
     Send remove(boolean preferRetry) {

@@ -42,6 +42,10 @@ public sealed interface SendResult {
             this(kind, receiver, cause, retryAfter, Optional.empty());
         }
 
+        // The kinds of error with which a failure that has used no attempt is stored.
+        public static final String CIRCUIT_OPEN_ERROR = "circuit-open";
+        public static final String FIRST_CALL_ERROR = "first-call-failed";
+
         /** What the failure means for the row. */
         public enum Kind {
             /** It uses an attempt. */
@@ -50,13 +54,15 @@ public sealed interface SendResult {
             WAIT,
             /** The same, because its consumer's circuit breaker is open. */
             CIRCUIT_OPEN,
+            /** The same, because the call has stood for the direct call of a diverted event. */
+            FIRST_CALL,
             /** It stays as it is, and the channel pauses. */
             OUTAGE
         }
 
         /** Whether the row only waits, without using an attempt. */
         public boolean postpones() {
-            return kind == Kind.WAIT || kind == Kind.CIRCUIT_OPEN;
+            return kind == Kind.WAIT || kind == Kind.CIRCUIT_OPEN || kind == Kind.FIRST_CALL;
         }
 
         /** Whose fault it is, given what the application's classifier has said. */

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.engine;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +82,14 @@ final class Sender {
     List<Send> load(Batch batch, Claim claim, Set<Chain> busy, int limit) {
         List<Claimed> events = claim.events();
         Map<Chain, KeptEvent> kept = new LinkedHashMap<>();
+        Set<Chain> held = new HashSet<>();
         List<Send> heads = batch.load(
                 events,
-                event -> isSkipped(event, busy, kept),
+                event -> isHeldBack(event, held) || isSkipped(event, busy, kept),
                 limit,
                 relay.failures(),
                 event -> new Send(event, batch, mailbox, clock));
+        batch.shard.hasHeldRetries = !held.isEmpty();
         batch.destination =
                 destination.open(() -> heads.stream().map(Send::chain).toList());
         relay.listeners().claimed(batch.shard.id, events.size());
@@ -101,6 +104,13 @@ final class Sender {
                 .delay(kept.values().stream().map(KeptEvent::event).toList(), claim.more(), clock.getAsLong())
                 .ifPresent(delay -> kept.values().forEach(each -> postpone(batch, each, delay)));
         return heads;
+    }
+
+    private boolean isHeldBack(Claimed event, Set<Chain> held) {
+        if (destination.holdsBack(event)) {
+            held.add(Chain.of(event));
+        }
+        return !held.isEmpty() && held.contains(Chain.of(event));
     }
 
     private boolean isSkipped(Claimed event, Set<Chain> busy, Map<Chain, KeptEvent> kept) {
@@ -195,7 +205,10 @@ final class Sender {
         // One worker at a time. A send beyond the capacity could wait behind hanging calls, reserved for this node.
         synchronized (channel.shared()) {
             while (!batch.ready.isEmpty() && hasCapacity()) {
-                send(batch.ready.remove(retryIsNext));
+                Send next = batch.ready.remove(retryIsNext);
+                if (!destination.holdsBack(next.claimed)) {
+                    send(next);
+                }
                 retryIsNext = !retryIsNext;
             }
         }

@@ -33,6 +33,9 @@ final class Shard {
     /** After a failure, the next claim is not pipelined, which isolates the cause. Set by any worker. */
     volatile boolean stepwise;
 
+    /** Its last claim has read retries that the destination holds back. */
+    boolean hasHeldRetries;
+
     /** So many events at once are no backlog yet, and pass the adaptive throttle. */
     static final int BURST = 250;
 

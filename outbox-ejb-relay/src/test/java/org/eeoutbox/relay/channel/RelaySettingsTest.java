@@ -146,6 +146,19 @@ class RelaySettingsTest {
         assertThat(settings.health()).isEqualTo(new HealthSettings(Duration.ZERO, Duration.ofSeconds(5), false));
     }
 
+    @Test
+    void parkedEventsFollowTheRateOfTheirChannelUnlessTheyHaveTheirOwn() {
+        RelayConfig relay = RelaySettings.read(
+                        Configured.with(
+                                "outbox.channel.orders.max-rate", "5", "outbox.channel.orders@mailer.max-rate", "off"),
+                        Set.of("orders", "orders@billing", "orders@mailer"),
+                        DELIVERY)
+                .relay();
+
+        assertThat(relay.policy("orders@billing").maxRate()).isEqualTo(5);
+        assertThat(relay.policy("orders@mailer").maxRate()).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "outbox.relay.backlog-share, 0%, from 1% to 100%",

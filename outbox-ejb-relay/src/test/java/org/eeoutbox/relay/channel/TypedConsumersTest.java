@@ -51,6 +51,7 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Judge;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
@@ -341,7 +342,14 @@ class TypedConsumersTest {
                 .orElseThrow();
         Routes routes = new Routes(registry, () -> null, true, System::nanoTime);
         Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
-        return new ChannelDeliveries(channel, routes, judge, List.of(), null, /* isolates= */ false, System::nanoTime)
+        return new ChannelDeliveries(
+                        channel,
+                        routes,
+                        judge,
+                        List.of(),
+                        null,
+                        CallAdmission.unlimited(System::nanoTime),
+                        System::nanoTime)
                 .received(() -> channel.identify(event))
                 .run(Watch.NONE)
                 .failure()

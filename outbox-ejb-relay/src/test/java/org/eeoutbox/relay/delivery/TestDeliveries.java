@@ -19,7 +19,6 @@ import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Gate;
-import org.eeoutbox.relay.delivery.schedule.PoolReserve;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.RelayConfig;
@@ -35,7 +34,6 @@ public final class TestDeliveries {
         return new Scheduler(
                 settings,
                 new CallThreads(concurrency, settings.spareThreads(), 0, threads),
-                new PoolReserve(wanted -> wanted, clock),
                 clock,
                 Batcher.NONE,
                 Gate.OPEN);

@@ -61,7 +61,7 @@ public class ClaimReader {
                 "outbox_waiting",
                 "available_at <= CURRENT_TIMESTAMP",
                 "available_at, position",
-                "attempts, reason, available_at");
+                "attempts, reason, available_at, error_kind");
 
         public String firstRows() {
             return " WHERE channel = ? AND shard = ? AND " + condition + " ORDER BY " + order + " LIMIT ?";

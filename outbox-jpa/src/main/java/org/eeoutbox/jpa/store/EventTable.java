@@ -41,6 +41,7 @@ public final class EventTable {
             OutboxEvent event,
             Key aggregate,
             int attempts,
+            Optional<String> errorKind,
             Optional<RowFault> fault,
             String reason,
             Instant availableAt,
@@ -93,7 +94,18 @@ public final class EventTable {
         /** The same event after a move; without a reason, to outbox_event. */
         public Row withReason(String other) {
             return new Row(
-                    event, aggregate, attempts, fault, other, availableAt, block, ahead, after, diagnosis, queues);
+                    event,
+                    aggregate,
+                    attempts,
+                    errorKind,
+                    fault,
+                    other,
+                    availableAt,
+                    block,
+                    ahead,
+                    after,
+                    diagnosis,
+                    queues);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -109,12 +121,34 @@ public final class EventTable {
                             event.shard(),
                             event.position());
             return new Row(
-                    named, aggregate, attempts, fault, reason, availableAt, first, ahead, after, diagnosis, queues);
+                    named,
+                    aggregate,
+                    attempts,
+                    errorKind,
+                    fault,
+                    reason,
+                    availableAt,
+                    first,
+                    ahead,
+                    after,
+                    diagnosis,
+                    queues);
         }
 
         public Row asAhead() {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, true, after, diagnosis, queues);
+                    event,
+                    aggregate,
+                    attempts,
+                    errorKind,
+                    fault,
+                    reason,
+                    availableAt,
+                    block,
+                    true,
+                    after,
+                    diagnosis,
+                    queues);
         }
 
         public Row following(UUID predecessor) {
@@ -122,6 +156,7 @@ public final class EventTable {
                     event,
                     aggregate,
                     attempts,
+                    errorKind,
                     fault,
                     reason,
                     availableAt,
@@ -143,12 +178,35 @@ public final class EventTable {
         }
 
         public Row with(Diagnosis other) {
-            return new Row(event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, other, queues);
+            return new Row(
+                    event,
+                    aggregate,
+                    attempts,
+                    errorKind,
+                    fault,
+                    reason,
+                    availableAt,
+                    block,
+                    ahead,
+                    after,
+                    other,
+                    queues);
         }
 
         public Row with(ClaimedQueues read) {
             return new Row(
-                    event, aggregate, attempts, fault, reason, availableAt, block, ahead, after, diagnosis, read);
+                    event,
+                    aggregate,
+                    attempts,
+                    errorKind,
+                    fault,
+                    reason,
+                    availableAt,
+                    block,
+                    ahead,
+                    after,
+                    diagnosis,
+                    read);
         }
 
         @Override

@@ -85,6 +85,7 @@ public final class RowReader implements Sql.Mapper<Row> {
                 event,
                 aggregate,
                 row.getInt(at.attempts),
+                reason == null ? Optional.empty() : Optional.ofNullable(row.getString("error_kind")),
                 Optional.ofNullable(fault),
                 reason,
                 availableAt,

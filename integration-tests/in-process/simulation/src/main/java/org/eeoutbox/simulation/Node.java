@@ -202,6 +202,9 @@ final class Node {
             @Override
             public void send(Claimed claimed, java.util.function.Consumer<SendResult> result) {
                 Step step = beginSend(claimed.isReplay() ? Step.Kind.RESEND : Step.Kind.SEND, claimed.event());
+                step.diverted(claimed.attempts() == 0
+                        && !claimed.errorKind().orElse("").equals("first-call-failed")
+                        && "none".equals(claimed.event().message().headers().get("outbox.failure")));
                 sends.send(claimed, ended -> {
                     step.end(ended instanceof SendResult.Acked ? Step.Result.OK : Step.Result.FAILED);
                     result.accept(ended);

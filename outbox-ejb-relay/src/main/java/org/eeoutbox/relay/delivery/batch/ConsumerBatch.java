@@ -12,8 +12,9 @@ import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.consumer.TypedConsumer.Selection;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
-import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
+import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,12 @@ final class ConsumerBatch {
      * @return whether the consumer is done with them
      */
     boolean run(Consumer<@Nullable SharedTransaction> current) {
+        Route route = events.get(0).member().route();
+        var turn = new ConsumerTurn(recipient.isolation(), Recipient.subject(CallSubject.Kind.EVENT, route, null));
+        if (turn.enter(/* last= */ false) != null) {
+            withdrawn = true;
+            return false;
+        }
         boolean committed = false;
         try {
             committed = tenant.call(() -> {
@@ -73,13 +80,14 @@ final class ConsumerBatch {
                 return support.share(transaction -> {
                     shared = Optional.of(transaction);
                     current.accept(transaction);
-                    return callAll(transaction, steps);
+                    return callAll(transaction, steps, turn);
                 });
             });
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             failure = failure.or(() -> Optional.of(e));
         } finally {
             withdrawn |= watchingCommit && !watch.end();
+            turn.leave();
             current.accept(null);
             support.resetTransaction();
         }
@@ -91,10 +99,10 @@ final class ConsumerBatch {
     }
 
     /** Returns whether the transaction may commit. */
-    private boolean callAll(SharedTransaction transaction, TenantScope steps) {
+    private boolean callAll(SharedTransaction transaction, TenantScope steps, ConsumerTurn turn) {
         consumer.begin(transaction, steps);
         Call last = null;
-        ConsumerTurn turn = null;
+
         for (int i = 0; i < events.size() && transaction.difference().isEmpty(); i++) {
             Selection selection = events.get(i).selection();
             if (selection.calls().isEmpty()) {
@@ -102,7 +110,7 @@ final class ConsumerBatch {
             }
             for (Call call : selection.calls()) {
                 last = call;
-                turn = recipient.turn(events.get(i).member().route(), Subject.EVENT);
+
                 last.outcome().join(transaction);
                 if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last, turn)) {
                     withdrawn = true;
@@ -127,7 +135,7 @@ final class ConsumerBatch {
             return false;
         }
         // The application's code runs during the commit too, so that is watched as a repetition of the last call.
-        watchingCommit = last != null && turn != null && begin(last, turn);
+        watchingCommit = last != null && begin(last, turn);
         withdrawn = last != null && !watchingCommit;
         return !withdrawn;
     }

@@ -22,6 +22,7 @@ import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -63,7 +64,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     private final ConsumerSettings settings;
     private final Consumers consumers;
-    private final Scheduler.Source source;
+    private final JobSource source;
     private final AckWindow window;
     private final TransactionDrain drain = new TransactionDrain();
     private final Stalls stalls;

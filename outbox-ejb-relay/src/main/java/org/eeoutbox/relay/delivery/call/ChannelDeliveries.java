@@ -20,6 +20,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.IsolationLog;
 import org.eeoutbox.relay.delivery.park.Hold;
@@ -51,7 +52,7 @@ public final class ChannelDeliveries {
      *
      * @param observers a live list
      * @param wakeRelay is told the store and the shard of each new copy; without it nothing is parked, whatever {@code on-failure} says
-     * @param isolates whether consumers are diverted, and have circuit breakers
+     * @param admission limits the calls of its consumers
      */
     public ChannelDeliveries(
             ConsumerChannel channel,
@@ -59,7 +60,7 @@ public final class ChannelDeliveries {
             Judge judge,
             List<CallObserver> observers,
             @Nullable BiConsumer<String, ShardId> wakeRelay,
-            boolean isolates,
+            CallAdmission admission,
             LongSupplier nanoClock) {
         this.channel = channel;
         this.routes = routes;
@@ -74,23 +75,12 @@ public final class ChannelDeliveries {
         for (TypedConsumer consumer : channel.consumers()) {
             Hold hold = settings.parks() && wakeRelay != null ? new Hold(consumer, wakeRelay, nanoClock) : null;
             var isolation = new ConsumerIsolation(
-                    isolates && settings.parks() ? isolationOf(consumer) : ConsumerIsolation.Config.OFF,
-                    new IsolationLog(channel.name(), consumer.name(), limiter),
-                    nanoClock);
+                    admission,
+                    consumer.policy().isolation(),
+                    new IsolationLog(channel.name(), consumer.name(), limiter));
             all.add(new Recipient(consumer, hold, isolation, judge, observers, limiter));
         }
         this.recipients = List.copyOf(all);
-    }
-
-    private ConsumerIsolation.Config isolationOf(TypedConsumer consumer) {
-        return new ConsumerIsolation.Config(
-                diverts(), channel.settings().slowAfter(), consumer.policy().isolation());
-    }
-
-    /** Whether a slow consumer's events are parked for the sake of the others. Without spare threads, it would block them anyway. */
-    public boolean diverts() {
-        ConsumerSettings settings = channel.settings();
-        return settings.parks() && channel.consumers().size() > 1 && settings.spareThreads() > 0;
     }
 
     /** A broker's message. If the reader fails, so does each run until it succeeds. */
@@ -126,16 +116,6 @@ public final class ChannelDeliveries {
     /** In the order in which they are called. */
     public List<Recipient> recipients() {
         return recipients;
-    }
-
-    /** The same, but a consumer that may hang comes after the others, which then have the event already. */
-    List<Recipient> suspectsLast() {
-        List<Recipient> ordered = new ArrayList<>(recipients.size());
-        int trusted = 0;
-        for (Recipient each : recipients) {
-            ordered.add(each.isolation().isSuspect() ? ordered.size() : trusted++, each);
-        }
-        return ordered;
     }
 
     /** Whether all consumers wait for a paused one, whose events cannot be parked. */

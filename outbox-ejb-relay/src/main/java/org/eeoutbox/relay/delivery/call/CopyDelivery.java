@@ -14,7 +14,8 @@ import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.relay.consumer.TypedConsumer;
-import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
+import org.eeoutbox.relay.delivery.isolation.CallSubject;
+import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
@@ -28,6 +29,10 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.engine.SendResult.Decided;
+import org.eeoutbox.spi.OutboxStore.Claimed;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery of a parked copy, or of an operator's request to reprocess an event, to the one consumer that it is for. */
@@ -70,8 +75,38 @@ public final class CopyDelivery extends Delivery {
         this.source = source;
         this.recorded = RecordedFailure.of(message, consumer.name())
                 .filter(failure -> copy.isUntried() && honoured.test(failure));
-        this.tenant =
-                ParkedCopy.tenant(message).or(() -> TenantNames.of(message)).orElse(null);
+        this.tenant = tenantOf(message).orElse(null);
+    }
+
+    private static Optional<String> tenantOf(OutboxMessage copy) {
+        return ParkedCopy.tenant(copy).or(() -> TenantNames.of(copy));
+    }
+
+    private static CallSubject.Kind kindOf(Claimed copy) {
+        String error = copy.errorKind().orElse("");
+        if (copy.attempts() > 0
+                || copy.isReplay()
+                || error.equals(Decided.CIRCUIT_OPEN_ERROR)
+                || error.equals(Decided.FIRST_CALL_ERROR)) {
+            return CallSubject.Kind.RETRY;
+        }
+        boolean onlyWaited = error.isEmpty() || error.equals(Failed.RUNNING) || error.equals(Failed.RETRY_AFTER);
+        if (onlyWaited && RecordedFailure.isDiverted(copy.event().message())) {
+            return CallSubject.Kind.DIVERTED_COPY;
+        }
+        return copy.isRetry() ? CallSubject.Kind.RESUMED_COPY : CallSubject.Kind.NEW_COPY;
+    }
+
+    /** Whether a copy in a store is a retry that its consumer cannot take yet. Does not block. */
+    public static boolean isHeldBack(Recipient consumer, Claimed copy, StoreHandle store) {
+        if (kindOf(copy) != CallSubject.Kind.RETRY) {
+            return false;
+        }
+        OutboxEvent row = copy.event();
+        String tenant = tenantOf(row.message()).orElse(CallSubject.NO_TENANT);
+        boolean usesDefaultPool = store.name().equals(Tenants.DEFAULT_STORE);
+        var subject = new CallSubject(CallSubject.Kind.RETRY, tenant, usesDefaultPool, row.id(), row::id);
+        return new ConsumerTurn(consumer.isolation(), subject).isHeldBack();
     }
 
     /** Why a copy has to stay for another version of its consumer, if it has to. */
@@ -171,7 +206,7 @@ public final class CopyDelivery extends Delivery {
                 return entry.after(instead.get());
             }
         }
-        Subject subject = copy.isUntried() ? Subject.NEW_COPY : Subject.RETRIED_COPY;
+        CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
         Action action = consumer.call(entry, route, subject, request ? Optional.of(row.id()) : Optional.empty(), watch);
         consumer.logRecovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;

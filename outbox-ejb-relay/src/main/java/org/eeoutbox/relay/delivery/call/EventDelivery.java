@@ -7,7 +7,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
-import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
+import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
@@ -89,12 +89,15 @@ final class EventDelivery extends Delivery {
             whole().after(CallVerdict.NotCalled.STORE_FOUND);
             return true;
         }
-        for (Recipient consumer : channel.suspectsLast()) {
+        for (Recipient consumer : channel.recipients()) {
             Entry entry = entry(consumer.name());
-            if (entry.awaitsTurn()
-                    && channel.pauseCheck().admits(this, consumer)
-                    && serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
-                return false;
+            if (entry.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
+                if (serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
+                    return false;
+                }
+                if (entry.isAt(CallVerdict.NotCalled.DEFERRED)) {
+                    break; // The later consumers keep their place.
+                }
             }
         }
         return true;
@@ -122,14 +125,19 @@ final class EventDelivery extends Delivery {
             // A redelivery that has passed its aggregate's parked events would take effect after them if it were
             // diverted.
             boolean passes = row == null && hold != null && consumer.isBypassed(route) && hold.hasQueue(route);
-            return call(consumer, entry, route, passes ? Subject.UNDIVERTABLE_EVENT : Subject.EVENT, watch);
+            return call(
+                    consumer,
+                    entry,
+                    route,
+                    passes ? CallSubject.Kind.UNDIVERTABLE_EVENT : CallSubject.Kind.EVENT,
+                    watch);
         } catch (RuntimeException e) {
             return consumer.afterOwnFailure(entry, e);
         }
     }
 
-    private Action call(Recipient consumer, Entry entry, Route route, Subject subject, Watch watch) {
-        Action action = consumer.call(entry, route, subject, Optional.empty(), watch);
+    private Action call(Recipient consumer, Entry entry, Route route, CallSubject.Kind subject, Watch watch) {
+        Action action = consumer.call(entry, route, Recipient.subject(subject, route, null), Optional.empty(), watch);
         if (action.is(Action.Type.ACK)) {
             consumer.logRecovery(entry, route.event(), row());
         }
@@ -142,8 +150,8 @@ final class EventDelivery extends Delivery {
             return park(consumer, hold, entry, route, failure, watch);
         } catch (OutboxMessageException unstorable) {
             if (failure == null) {
-                return subject == Subject.EVENT && !consumer.isPaused()
-                        ? call(consumer, entry, route, Subject.UNDIVERTABLE_EVENT, watch)
+                return subject == CallSubject.Kind.EVENT && !consumer.isPaused()
+                        ? call(consumer, entry, route, CallSubject.Kind.UNDIVERTABLE_EVENT, watch)
                         : entry.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
             // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
@@ -173,7 +181,8 @@ final class EventDelivery extends Delivery {
                 boolean stuck = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
                 Action action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
                 return action.is(Action.Type.PARK)
-                        ? afterParking(entry, hold.park(queue.store(), copy.get(), original()))
+                        ? afterParking(
+                                entry, hold.park(queue.store(), marked(copy.get(), consumer, entry, route), original()))
                         : action;
             }
         }
@@ -232,8 +241,8 @@ final class EventDelivery extends Delivery {
         OutboxMessage copy = channel.copy(consumer, route.event(), route.home().aggregate());
         if (failure != null) {
             copy = RecordedFailure.addTo(copy, failure);
-        } else if (route.isScheduled()) {
-            copy = ParkedCopy.inTurn(copy);
+        } else {
+            copy = marked(route.isScheduled() ? ParkedCopy.inTurn(copy) : copy, consumer, entry, route);
         }
         Optional<UUID> id = hold.parkFailed(route, copy, original());
         if (id.isPresent() && failure != null) {
@@ -242,6 +251,13 @@ final class EventDelivery extends Delivery {
         OutboxMessage stored = copy;
         id.ifPresent(known -> watch.parked(consumer.name(), () -> Hold.isUnchanged(route.parksIn(), known, stored)));
         return afterParking(entry, id);
+    }
+
+    /** A diversion must not cost an event its direct call. */
+    private static OutboxMessage marked(OutboxMessage copy, Recipient consumer, Entry entry, Route route) {
+        boolean diverted = entry.isAt(CallVerdict.NotCalled.DIVERTED)
+                || consumer.isolation().parksEvents(route.owned().tenant());
+        return diverted && !entry.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
     }
 
     /** No copy is made if an operator has removed or changed the row. */

@@ -20,6 +20,10 @@ public final class LocalRow {
         this.queues = queues;
     }
 
+    Claimed claimed() {
+        return row;
+    }
+
     public OutboxEvent event() {
         return row.event();
     }

@@ -1,7 +1,10 @@
 package org.eeoutbox.relay.delivery.call;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +22,11 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
-import org.eeoutbox.relay.delivery.isolation.ConsumerTurn.Subject;
 import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
@@ -31,6 +35,7 @@ import org.eeoutbox.relay.delivery.rules.Entry;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /** One consumer at work: makes its calls, logs their failures, and has the hold for its parked events. Thread-safe. */
@@ -95,8 +100,20 @@ public final class Recipient {
         return paused || isolation.parksEvents(route.owned().tenant());
     }
 
-    public ConsumerTurn turn(Route route, Subject subject) {
-        return new ConsumerTurn(isolation, consumer, route, subject);
+    /** The row is that of a parked copy. */
+    public static CallSubject subject(CallSubject.Kind kind, Route route, @Nullable UUID row) {
+        return new CallSubject(
+                kind,
+                requireNonNullElse(route.owned().tenant(), CallSubject.NO_TENANT),
+                route.store().name().equals(Tenants.DEFAULT_STORE),
+                row == null ? route : row,
+                () -> aggregateOf(route.event()));
+    }
+
+    /** An event without an aggregate is one by itself, and another producer's may even lack an id. */
+    private static Object aggregateOf(Envelope event) {
+        int content = event.payload() instanceof byte[] bytes ? Arrays.hashCode(bytes) : 0;
+        return Aggregates.of(event.metadata()).map(Object.class::cast).orElse(List.of(Call.idOf(event), content));
     }
 
     /**
@@ -104,11 +121,11 @@ public final class Recipient {
      *
      * @param request the id of the operator's request to reprocess the event, if this is one
      */
-    Action call(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
+    Action call(Entry entry, Route route, CallSubject subject, Optional<UUID> request, Watch watch) {
         Entry.Timeout earlier = entry.takeTimeout().orElse(null);
         if (earlier != null) {
             CallVerdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
-            ConsumerTurn turn = turn(route, subject);
+            ConsumerTurn turn = new ConsumerTurn(isolation, subject);
             Duration timeout = consumer.channel().settings().timeout().orElse(Duration.ZERO);
             turn.called(timeout.toNanos(), /* ignored= */ false);
             return entry.after(turn.failed(verdict, entry));
@@ -126,8 +143,8 @@ public final class Recipient {
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
-    private CallVerdict takeTurn(Entry entry, Route route, Subject subject, Optional<UUID> request, Watch watch) {
-        ConsumerTurn turn = turn(route, subject);
+    private CallVerdict takeTurn(Entry entry, Route route, CallSubject subject, Optional<UUID> request, Watch watch) {
+        ConsumerTurn turn = new ConsumerTurn(isolation, subject);
         Attempt attempt = entry.next(request, turn.isFree());
         TypedConsumer.Selection selection;
         try {
@@ -141,19 +158,30 @@ public final class Recipient {
         if (selection.calls().isEmpty()) {
             return CallVerdict.DONE;
         }
-        Supplier<Optional<Failure>> lateFailure = () -> subject == Subject.NEW_COPY && request.isEmpty()
+        Supplier<Optional<Failure>> lateFailure = () -> subject.kind() == CallSubject.Kind.NEW_COPY && request.isEmpty()
                 ? lateFailures.take(selection.event())
                 : Optional.empty();
         Optional<Failure> late = lateFailure.get();
         if (late.isPresent()) {
             return late.get();
         }
-        CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.refusal(attempt, watch, this::isWithdrawn);
-        CallVerdict verdict = refusal == null ? callMethods(selection, route, turn, watch, lateFailure) : refusal;
-        boolean waits = verdict == CallVerdict.NotCalled.DEFERRED || verdict == CallVerdict.NotCalled.OUTAGE_SUSPECTED;
-        if (waits && judge.isStopping()) {
-            return CallVerdict.ABANDONED;
+        CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.enter(attempt.last());
+        if (refusal == CallVerdict.NotCalled.DEFERRED) {
+            watch.defer(() -> paused || judge.isStopping() || turn.isWaitOver());
         }
+        if (refusal != null) {
+            boolean waits = refusal == CallVerdict.NotCalled.DEFERRED || refusal == CallVerdict.NotCalled.YIELDS;
+            return waits && judge.isStopping() ? CallVerdict.ABANDONED : refusal;
+        }
+        try {
+            entry.calling();
+            return judged(callMethods(selection, route, turn, watch, lateFailure), turn, entry, route, attempt);
+        } finally {
+            turn.leave();
+        }
+    }
+
+    private CallVerdict judged(CallVerdict verdict, ConsumerTurn turn, Entry entry, Route route, Attempt attempt) {
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
             return verdict;
         }
@@ -164,9 +192,13 @@ public final class Recipient {
         return turn.failed(judged, entry);
     }
 
-    /** Whether an event that waits for its call has to give up. */
-    private boolean isWithdrawn() {
-        return paused || judge.isStopping();
+    /**
+     * A hanging call would hold back its event's other consumers, its aggregate, and a broker's acks. So the event is parked while the
+     * call goes on. That takes the inbox, which ignores the copy if the call commits after all. If the inbox rejects gaps, parking a
+     * broker's message writes to it, and would wait for the call's lock.
+     */
+    private boolean isParkableDuring(int call, TypedConsumer.Selection selection) {
+        return hold != null && call < selection.keyed() && (consumer.channel().isLocal() || !consumer.rejectsGaps());
     }
 
     /** Returns the first failure, which has not been judged yet. */
@@ -179,12 +211,12 @@ public final class Recipient {
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
-            turn.setRepeatable(i < selection.keyed());
+            turn.setParkable(isParkableDuring(i, selection));
             Watch.Admission admission = watch.begin(call, turn);
             CallVerdict refusal =
                     switch (admission) {
                         case WITHDRAWN -> CallVerdict.ABANDONED;
-                        case NO_ROOM -> turn.withoutRoom(watch, this::isWithdrawn);
+
                         case STILL_IN_BATCH -> CallVerdict.NotCalled.STILL_CALLED;
                         case STILL_BEHIND -> turn.behindOwnCall();
                         case GRANTED, STILL_RUNNING -> null;
@@ -233,7 +265,7 @@ public final class Recipient {
         if (thrown == null) {
             turn.succeeded();
         } else {
-            turn.failedAfterParking(failed(call, thrown));
+            turn.failed(failed(call, thrown).kind(), /* usedAttempts= */ false);
         }
         return false;
     }
@@ -247,9 +279,9 @@ public final class Recipient {
     public Optional<Throwable> observed(Call call, TenantScope tenant, ConsumerTurn turn) {
         Deque<CallObserver.Ending> endings = new ArrayDeque<>(2);
         observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
-        long start = turn.now();
+        long start = isolation.now();
         Optional<Throwable> thrown = call.run(tenant);
-        turn.called(turn.now() - start, call.outcome().isIgnored());
+        turn.called(isolation.now() - start, call.outcome().isIgnored());
         endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
         return thrown;
     }

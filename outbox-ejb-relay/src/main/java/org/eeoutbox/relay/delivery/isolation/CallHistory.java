@@ -1,33 +1,92 @@
 package org.eeoutbox.relay.delivery.isolation;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import org.eeoutbox.relay.delivery.isolation.ConsumerState.Signal;
 import org.jspecify.annotations.Nullable;
 
-/** What a node remembers of one consumer's recent calls for one tenant. Guarded by its {@link ConsumerIsolation}. */
+/** Turns one consumer's calls for one tenant into the signals of its {@link ConsumerState}. Guarded by the {@link CallAdmission}. */
 final class CallHistory {
 
-    final Diversion diversion = new Diversion();
+    static final long MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
+
+    /** Quicker failures hardly delay other calls. */
+    static final long SLOW_FAILURE_NANOS = Duration.ofMillis(100).toNanos();
+
+    /** Slow failures are a stall once they have taken so long in all. One failure in a JVM that is loading classes takes less. */
+    static final long STALL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private static final long FIRST_HOLD_NANOS = Duration.ofSeconds(10).toNanos();
+
     final OutageBreaker breaker = new OutageBreaker();
 
-    /** When it has last been of use. */
     long touchedAt;
 
-    /** How long a call may take before it diverts the consumer, if its last calls were slow and have succeeded; otherwise zero. */
+    /** Whether first calls have stalled since the last success. */
+    boolean stalled;
+
+    /** How long a call may take before it stalls, if the last calls were slow and have succeeded; otherwise zero. */
     long toleratedNanos;
 
-    /** Whether events have been diverted and no parked copy has been offered since, and from when. */
-    boolean awaitsCopy;
+    // The time that slow failures have taken since the last success, of first calls and of retries.
+    long failedNanos;
+    long retriedNanos;
 
-    long awaitsCopySince;
+    long retriesPausedUntil;
 
-    /** When a call first found no room; null if a quick one has succeeded since. */
+    /** Since when events have been parked without a copy coming back to this node for its first call. */
     @Nullable
-    Long withoutRoomSince;
+    Long awaitsCopySince;
 
     // An end is logged only if its beginning was.
     boolean loggedAsDiverted;
     boolean loggedAsOpen;
 
+    private ConsumerState state = ConsumerState.HEALTHY;
+    private @Nullable Long heldUntil;
+    private long holdNanos;
+
     CallHistory(long now) {
         touchedAt = now;
+        retriesPausedUntil = now;
+    }
+
+    ConsumerState state(long now) {
+        if (state == ConsumerState.DIVERTED && !stalled && now - requireNonNull(heldUntil) >= 0) {
+            signal(Signal.RECOVERY);
+        }
+        return state;
+    }
+
+    void signal(Signal signal) {
+        state = state.after(signal);
+    }
+
+    /** Each relapse lasts longer, or a consumer that fails for half of its events would delay the others at every other call. */
+    void stall(long now) {
+        if (heldUntil != null && !state(now).parksEvents()) {
+            holdNanos = Math.min(MEMORY_NANOS / 2, Math.max(FIRST_HOLD_NANOS, 2 * holdNanos));
+        }
+        heldUntil = now + holdNanos;
+        stalled = true;
+        signal(Signal.STALL);
+    }
+
+    void success(boolean retry, long now) {
+        stalled = false;
+        failedNanos = 0;
+        if (retry) {
+            retriedNanos = 0;
+            retriesPausedUntil = now;
+        }
+        breaker.success(now);
+        if (state == ConsumerState.OPEN) {
+            signal(Signal.RECOVERY);
+        }
+    }
+
+    boolean isForgotten(long now) {
+        return now - touchedAt >= MEMORY_NANOS && state.after(Signal.IDLE) == ConsumerState.HEALTHY;
     }
 }

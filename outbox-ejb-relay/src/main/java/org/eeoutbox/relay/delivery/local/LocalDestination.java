@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Destinations;
@@ -46,11 +48,21 @@ public final class LocalDestination implements Destination {
             Function<LocalRow, Delivery> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown,
             BooleanSupplier paused,
-            boolean batches) {}
+            boolean batches,
+            BiPredicate<Claimed, StoreHandle> holdsBack) {
+
+        /** Consumers that take each row when it is due. */
+        public Consumers(
+                Function<LocalRow, Delivery> delivery,
+                Function<OutboxEvent, Optional<String>> whyUnknown,
+                BooleanSupplier paused,
+                boolean batches) {
+            this(delivery, whyUnknown, paused, batches, (row, store) -> false);
+        }
+    }
 
     /** What the destinations of one channel in all stores have in common. */
-    private record Shared(
-            String channel, Scheduler scheduler, Scheduler.Source source, StoreGate gate, Consumers consumers) {}
+    private record Shared(String channel, Scheduler scheduler, JobSource source, StoreGate gate, Consumers consumers) {}
 
     private final Shared shared;
     private final StoreHandle store;
@@ -152,6 +164,11 @@ public final class LocalDestination implements Destination {
     public boolean isBackedUp() {
         boolean ofCopies = !shared.consumers().batches();
         return shared.source().hasDeferredJobs() || (ofCopies && callsApart() > 0);
+    }
+
+    @Override
+    public boolean holdsBack(Claimed event) {
+        return shared.consumers().holdsBack().test(event, store);
     }
 
     @Override

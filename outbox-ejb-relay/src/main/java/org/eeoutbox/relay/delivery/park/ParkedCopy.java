@@ -48,7 +48,7 @@ import org.eeoutbox.spi.Utf8;
  *       order.
  *   <li>{@code outbox.unknown-to} instead lists the channel's consumers, if the event has no type or none of them matches
  *       it.
- *   <li>{@code outbox.failure} has a permanent failure or a wait, as a {@link RecordedFailure}.
+ *   <li>{@code outbox.failure} has a permanent failure, a wait or the mark of a diverted event, as a {@link RecordedFailure}.
  *   <li>{@code outbox.reprocess} and {@code outbox.row} mark an operator's request to reprocess an event.
  * </ul>
  */

@@ -18,7 +18,8 @@ import org.eeoutbox.relay.engine.StackTrace;
 /**
  * Carries a permanent failure or a requested wait from an event to its parked copy. This is a stored format: the header
  * {@link ParkedCopy#FAILURE} has {@code permanent} or the milliseconds to wait, a blank, and the error. After a
- * permanent one, further lines have its stack trace without messages.
+ * permanent one, further lines have its stack trace without messages. The value {@code none} marks a diverted event, which has not had
+ * its direct call.
  *
  * <p>The copy cannot simply be stored as quarantined or waiting. That takes its shard's lock, which the relay holds during
  * calls that need the very threads that would wait for it. So the copy is stored as pending, and its first delivery reports the
@@ -29,6 +30,7 @@ public final class RecordedFailure {
     private static final int MAX_ERROR = 500;
     private static final int MAX_TRACE = 4_000;
     private static final String PERMANENT = "permanent";
+    private static final String NONE = "none";
     private static final Pattern HEADER = Pattern.compile("(?s)(" + PERMANENT + "|[0-9]{1,9}) (.*)");
 
     /** Removed from the stored error, since the exception that later reports the failure puts its own class in front. */
@@ -56,6 +58,17 @@ public final class RecordedFailure {
         return copy.toBuilder()
                 .header(ParkedCopy.FAILURE, new String(header.getBytes(UTF_8), UTF_8))
                 .build();
+    }
+
+    /** Marks the copy of an event that was parked in place of its direct call. */
+    public static OutboxMessage markDiverted(OutboxMessage copy) {
+        return hasRoomForTrace(copy)
+                ? copy.toBuilder().header(ParkedCopy.FAILURE, NONE).build()
+                : copy;
+    }
+
+    public static boolean isDiverted(OutboxMessage copy) {
+        return NONE.equals(copy.headers().get(ParkedCopy.FAILURE));
     }
 
     /** An event must not become unstorable for the sake of its trace. */

@@ -12,7 +12,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.delivery.schedule.Gate;
 import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public final class StoreGate implements Gate {
     }
 
     @Override
-    public synchronized boolean mayStart(Job.Task task, Scheduler.Source source) {
+    public synchronized boolean mayStart(Job.Task task, JobSource source) {
         StoreHandle store = doubted.isEmpty() ? null : storeOf(task);
         if (store == null || !doubted.contains(store.name())) {
             return true;
@@ -120,11 +120,11 @@ public final class StoreGate implements Gate {
     private final class Probe implements Job.Task {
         private final StoreHandle store;
         private final Set<String> tenants;
-        private final Scheduler.Source source;
+        private final JobSource source;
         private long pause = MIN_PAUSE_NANOS;
         private boolean logged;
 
-        Probe(StoreHandle store, Set<String> tenants, Scheduler.Source source) {
+        Probe(StoreHandle store, Set<String> tenants, JobSource source) {
             this.store = store;
             this.tenants = tenants;
             this.source = source;

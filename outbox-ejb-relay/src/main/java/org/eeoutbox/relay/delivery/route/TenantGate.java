@@ -15,7 +15,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.delivery.schedule.Gate;
 import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.eeoutbox.relay.delivery.schedule.JobSource;
 
 /**
  * Keeps tenants whose calls hang from taking all threads of a channel. Guarded by the scheduler's lock.
@@ -69,7 +69,7 @@ public final class TenantGate implements Gate {
     private final Set<Object> healthy = new HashSet<>();
 
     /** The owners of refused jobs, each with a way to have those asked about again. */
-    private final Map<Object, Scheduler.Source> refused = new HashMap<>();
+    private final Map<Object, JobSource> refused = new HashMap<>();
 
     /** Those of them whose jobs have been offered to be set aside. What remains of these waits in memory. */
     private final Set<Object> crowded = new HashSet<>();
@@ -85,7 +85,7 @@ public final class TenantGate implements Gate {
     }
 
     @Override
-    public boolean mayStart(Job.Task task, Scheduler.Source source) {
+    public boolean mayStart(Job.Task task, JobSource source) {
         if (!stores.mayStart(task, source)) {
             return false;
         }
@@ -201,7 +201,7 @@ public final class TenantGate implements Gate {
         slow.clear();
         running.stream().filter(run -> run.slow && run.owner instanceof String).forEach(run -> slow.add(run.owner));
         healthy.removeIf(owner -> slow.isEmpty() || slow.contains(owner) || !(owner instanceof String));
-        Map<Object, Scheduler.Source> released = new HashMap<>(refused);
+        Map<Object, JobSource> released = new HashMap<>(refused);
         released.keySet().removeIf(owner -> switch (answer(owner)) {
             case START -> false;
             case WAIT -> true;

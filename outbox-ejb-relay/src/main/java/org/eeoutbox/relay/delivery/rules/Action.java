@@ -70,7 +70,11 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
                 switch (type) {
                     case SUSPEND -> Decided.Kind.OUTAGE;
                     case WAIT ->
-                        reason.kind() == CallVerdict.Kind.CIRCUIT_OPEN ? Decided.Kind.CIRCUIT_OPEN : Decided.Kind.WAIT;
+                        switch (reason.kind()) {
+                            case CIRCUIT_OPEN -> Decided.Kind.CIRCUIT_OPEN;
+                            case FIRST_CALL -> Decided.Kind.FIRST_CALL;
+                            default -> Decided.Kind.WAIT;
+                        };
                     default -> Decided.Kind.ATTEMPT;
                 };
         return new Decided(

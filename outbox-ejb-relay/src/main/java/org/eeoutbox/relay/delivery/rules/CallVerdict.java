@@ -40,8 +40,8 @@ public sealed interface CallVerdict {
         STORE_FOUND,
         /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */
         DIVERTED,
-        /** The call would be the last attempt, and the consumer's circuit breaker may be about to open. */
-        OUTAGE_SUSPECTED,
+        /** A retry has to let first calls pass, or would be the last attempt while the circuit breaker may be about to open. */
+        YIELDS,
         /** The consumer cannot take another call yet, and the scheduler knows when it can. */
         DEFERRED
     }
@@ -77,6 +77,8 @@ public sealed interface CallVerdict {
         FAILED,
         /** The same while the consumer's circuit breaker is open, or a call that the breaker has prevented. */
         CIRCUIT_OPEN,
+        /** An ordinary failure of a diverted event's first call, which stands for its direct one. */
+        FIRST_CALL,
         /** The event's tenant is missing or unknown, or cannot be entered. */
         NO_TENANT,
         /** The consumer has asked to be called later. */

@@ -28,6 +28,8 @@ public final class Entry {
     private volatile long dueAt;
     private volatile boolean ofLatestRun;
     private volatile boolean callIsFree;
+    private volatile boolean called;
+    private volatile @Nullable CallVerdict latest;
     private volatile @Nullable Timeout timeout;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
@@ -46,7 +48,7 @@ public final class Entry {
         return rules.source();
     }
 
-    /** What the consumer is told about its next call. A free call begins while its circuit breaker is open. */
+    /** What the consumer is told about its next call. The failure of a free call uses no attempt. */
     public Attempt next(Optional<UUID> request, boolean free) {
         callIsFree = free;
         return new Attempt(tally.attempts() + 1, !free && rules.isLastAttempt(tally), request);
@@ -75,6 +77,7 @@ public final class Entry {
             return decided;
         }
         tally = tally.after(verdict, decided);
+        latest = verdict;
         // These two are carried out within the turn, which then ends with another verdict.
         if (!decided.is(Action.Type.REPEAT) && !decided.is(Action.Type.PARK)) {
             dueAt = clock.getAsLong() + decided.delay().toNanos();
@@ -96,6 +99,20 @@ public final class Entry {
             boolean due = source() != Source.BROKER || (!last.givesUp() && dueAt - now <= 0);
             action = due ? null : last;
         }
+    }
+
+    /** Whether this is the latest verdict. */
+    public boolean isAt(CallVerdict verdict) {
+        return verdict.equals(latest);
+    }
+
+    /** A single call with the event begins. */
+    public void calling() {
+        called = true;
+    }
+
+    public boolean wasCalled() {
+        return called;
     }
 
     /** Ends its delay. */

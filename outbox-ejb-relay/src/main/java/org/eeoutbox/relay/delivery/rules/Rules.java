@@ -118,7 +118,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                             : plain(PARK, tally);
                 case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, tally);
                 case PAUSED -> parks() ? plain(PARK, tally) : postpone(Duration.ofSeconds(1), tally);
-                case STILL_CALLED, OUTAGE_SUSPECTED -> postpone(Duration.ofSeconds(1), tally);
+                case STILL_CALLED, YIELDS -> postpone(Duration.ofSeconds(1), tally);
                 case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, tally);
             };
         }
@@ -134,7 +134,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
             // A suspended row would pause its channel, and so the other tenants.
             case TENANT_UNAVAILABLE ->
                 source == Source.BROKER ? suspend(failure, tally) : free(WAIT, failure.delay(), failure, tally);
-            case WAIT, CIRCUIT_OPEN -> free(WAIT, failure.delay(), failure, tally);
+            case WAIT, CIRCUIT_OPEN, FIRST_CALL -> free(WAIT, failure.delay(), failure, tally);
             // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
             case NO_TENANT -> source == Source.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);
             case FAILED, PERMANENT -> useAttempt(failure, tally);

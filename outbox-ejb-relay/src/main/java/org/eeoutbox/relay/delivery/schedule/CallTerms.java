@@ -1,31 +1,10 @@
 package org.eeoutbox.relay.delivery.schedule;
 
-import org.jspecify.annotations.Nullable;
-
-/** What a scheduler needs to know about a call, besides its consumer. The methods run under its lock, and must not block. */
+/** What a scheduler asks and reports about a running call. The methods run under its lock, and must not block. */
 public interface CallTerms {
 
-    /** For a call that runs on the channel's threads, as no tenant. */
+    /** For a call that stays on the channel's threads. */
     CallTerms ORDINARY = new CallTerms() {};
-
-    default @Nullable String tenant() {
-        return null;
-    }
-
-    /** Whether it would hold a connection of the default store, rather than one of a listed store. */
-    default boolean usesDefaultPool() {
-        return true;
-    }
-
-    /** Whether it is expected to be slow, and so to leave the channel's threads long before {@code slow-after}. */
-    default boolean isSuspect() {
-        return false;
-    }
-
-    /** Whether the consumer's last call has failed slowly, so that more calls at once would only fail too. */
-    default boolean followsSlowFailure() {
-        return false;
-    }
 
     /** Whether it leaves the channel's threads after it has run for so long. Asked when it begins, and then ten times a second. */
     default boolean runsApart(long elapsedNanos) {
@@ -36,4 +15,10 @@ public interface CallTerms {
     default boolean isLeftBehind() {
         return false;
     }
+
+    /** It has ignored an interrupt, and may never return. */
+    default void stuck() {}
+
+    /** Its event has been taken from it, so its outcome says nothing about its consumer. */
+    default void withdrawn() {}
 }

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery.schedule;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -16,6 +17,9 @@ import org.eeoutbox.relay.engine.WorkerThreads;
  */
 public final class CallThreads {
 
+    /** A consumer that catches up needs another thread for each call, so one that is no longer wanted waits for this long. */
+    private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(2).toNanos();
+
     private final int concurrency;
     private final int spare;
     private final WorkerThreads factory;
@@ -25,8 +29,9 @@ public final class CallThreads {
     private final Deque<Executor> contexts = new ArrayDeque<>();
 
     private int slow;
+    private long slowChangedAt;
 
-    /** Those of the slow calls that take no spare thread. The {@link CallLimit} bounds them. */
+    /** Those of the slow calls that take no spare thread.  */
     private volatile int apart;
 
     private volatile int usable;
@@ -34,25 +39,20 @@ public final class CallThreads {
     /**
      * Call it on a thread of the application, whose context the calls get.
      *
-     * @param consumersApart how many consumers may have calls that run apart
+     * @param mostApart how many calls may run apart
      */
-    public CallThreads(int concurrency, int spare, int consumersApart, WorkerThreads factory) {
+    public CallThreads(int concurrency, int spare, int mostApart, WorkerThreads factory) {
         this.concurrency = concurrency;
         this.spare = spare;
         this.factory = factory;
-        int most = concurrency + spare + consumersApart * mostCalls(/* expectedSlow= */ false);
-        for (int i = 0; i < most; i++) {
+        for (int i = 0; i < shared() + mostApart; i++) {
             contexts.add(factory.parts());
         }
     }
 
-    int concurrency() {
-        return concurrency;
-    }
-
-    /** A consumer that has so many calls begins no other. */
-    int mostCalls(boolean expectedSlow) {
-        return concurrency + spare + (expectedSlow ? 0 : concurrency);
+    /** The threads that the channel's consumers have in common. */
+    int shared() {
+        return concurrency + spare;
     }
 
     /** The threads that are not occupied by slow calls; none before the first {@link #fill}. Needs no lock. */
@@ -66,6 +66,7 @@ public final class CallThreads {
 
     void addSlow(int change) {
         slow += change;
+        slowChangedAt = System.nanoTime();
         usable = wanted() - slow;
     }
 
@@ -81,22 +82,20 @@ public final class CallThreads {
     }
 
     boolean areAllSlow() {
-        return slow - apart >= concurrency + spare;
+        return slow - apart >= shared();
     }
 
-    boolean areTooMany() {
-        return threads.size() > wanted();
-    }
-
-    int count() {
-        return threads.size();
+    /** For how long an idle thread still waits for a job. */
+    long keepAliveNanos() {
+        return threads.size() > wanted() ? slowChangedAt + KEEP_ALIVE_NANOS - System.nanoTime() : Long.MAX_VALUE;
     }
 
     List<Thread> all() {
         return List.copyOf(threads);
     }
 
-    private int wanted() {
+    /** How many jobs may run at once. */
+    int wanted() {
         return concurrency + apart + Math.min(slow - apart, spare);
     }
 

@@ -7,8 +7,8 @@ public interface Gate {
     /** Lets every job start. */
     Gate OPEN = (task, source) -> true;
 
-    /** A job that may not start takes no thread and no capacity, until {@link Scheduler.Source#askGateAgain} is called. */
-    boolean mayStart(Job.Task task, Scheduler.Source source);
+    /** A job that may not start takes no thread and no capacity, until {@link JobSource#askGateAgain} is called. */
+    boolean mayStart(Job.Task task, JobSource source);
 
     /** A run has outlasted {@code slow-after}. */
     default void becameSlow(Job.Task task) {}

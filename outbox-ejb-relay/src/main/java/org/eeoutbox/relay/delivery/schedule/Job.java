@@ -57,7 +57,7 @@ public final class Job {
         }
     }
 
-    final Scheduler.Source source;
+    final JobSource source;
 
     /** Jobs with equal lanes run one after the other, in the order of their submission. */
     final Object lane;
@@ -73,7 +73,7 @@ public final class Job {
     @Nullable
     BooleanSupplier deferredUntil;
 
-    Job(Scheduler.Source source, Object lane, Task task) {
+    Job(JobSource source, Object lane, Task task) {
         this.source = source;
         this.lane = lane;
         this.task = task;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -19,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** The order of a scheduler's jobs: only the first of each lane can run, and those run in the order in which they became ready. Not thread-safe. */
 final class Lanes {
 
+    private static final Comparator<Job> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
+
     private final Map<Object, Queue<Job>> lanes = new HashMap<>();
     private final Queue<Job> ready = new ArrayDeque<>();
-    private final Queue<Job> delayed = new PriorityQueue<>((one, other) -> Long.signum(one.dueAt - other.dueAt));
+    private final Queue<Job> delayed = new PriorityQueue<>(BY_DUE_TIME);
     private final List<Job> held = new ArrayList<>();
     private final Consumer<Job> onReady;
 
@@ -101,7 +104,7 @@ final class Lanes {
 
     /** Makes some delayed jobs ready before they are due. */
     void advance(Predicate<Job> which) {
-        List<Job> early = delayed.stream().filter(which).toList();
+        List<Job> early = delayed.stream().filter(which).sorted(BY_DUE_TIME).toList();
         delayed.removeAll(Set.copyOf(early));
         early.forEach(this::makeReady);
     }

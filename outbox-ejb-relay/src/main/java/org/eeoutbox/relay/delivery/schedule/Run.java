@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,12 +43,6 @@ final class Run {
     /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
     boolean apart;
 
-    /** Its calls of the current consumer are slow, and not only those of an earlier one. */
-    boolean callIsSlow;
-
-    /** Its current call counts in the {@link PoolReserve}. */
-    boolean inReserve;
-
     /** Set if its job is to wait for a consumer afterwards; see {@link Watch#defer}. */
     @Nullable
     BooleanSupplier deferredUntil;
@@ -55,12 +50,10 @@ final class Run {
     private @Nullable Call call;
     private CallTerms terms = CallTerms.ORDINARY;
 
-    /** That of its latest call. */
-    private String consumer = "";
-
     private final long takenAt;
     private int calls;
     private long startedAt;
+    private long reportedMinute;
     private boolean interrupted;
     private long interruptedAt;
 
@@ -84,9 +77,9 @@ final class Run {
         return group == null ? job.equals(other) : group.has(other);
     }
 
-    /** The jobs that it has taken from the ready ones. */
-    List<Job> heads() {
-        return group == null ? List.of(job) : group.heads();
+    /** Its jobs no longer count against the capacity of their sources. */
+    void unload() {
+        (group == null ? List.of(job) : group.heads()).forEach(head -> head.source.load.decrementAndGet());
     }
 
     private Phase phase() {
@@ -114,13 +107,14 @@ final class Run {
     }
 
     void begin(Call begun, CallTerms ofCall, long now) {
-        callIsSlow &= hasCalled(begun.consumer());
+
         call = begun;
         terms = ofCall;
-        consumer = begun.consumer();
+
         calls++;
         startedAt = now;
         interrupted = false;
+        reportedMinute = -1;
     }
 
     void end(long now) {
@@ -138,12 +132,7 @@ final class Run {
     }
 
     boolean isCalling(String name) {
-        return call != null && hasCalled(name);
-    }
-
-    /** Whether its latest call was that consumer's. */
-    boolean hasCalled(String name) {
-        return consumer.equals(name);
+        return call != null && call.consumer().equals(name);
     }
 
     /** Whether its current call is to leave the channel's threads now. */
@@ -156,14 +145,16 @@ final class Run {
         return call != null && group == null && !abandoned && !interrupted && terms.isLeftBehind();
     }
 
-    /** Whether its current call has timed out, and its job has gone on. */
-    boolean isGivenUp() {
-        return abandoned && interrupted;
-    }
-
     /** Whether the current call has taken so long, or else the work since the last call, which may wait for a lock or a connection. */
     boolean exceeds(Duration limit, long now) {
         return now - startedAt >= limit.toNanos();
+    }
+
+    /** True once in each minute of a call, so that the log counts calls and not the watchdog's rounds. */
+    boolean isReportDue(long now) {
+        long reported = reportedMinute;
+        reportedMinute = TimeUnit.NANOSECONDS.toMinutes(now - startedAt);
+        return reported != reportedMinute;
     }
 
     Optional<SlowCall> describe(long now) {
@@ -184,6 +175,9 @@ final class Run {
     /** Interrupts the current call, and lets the run begin no other. */
     void cancel(long now) {
         cancelled = true;
+        if (call != null && !interrupted) {
+            terms.withdrawn();
+        }
         interrupt("its event was discarded, repaired or taken by another node", now);
     }
 
@@ -209,12 +203,13 @@ final class Run {
 
     /** Whether the call has not returned a second after its interrupt, which a blocking socket read ignores. */
     boolean ignoresInterrupt(long now) {
-        return !abandoned && hasOutlastedInterrupt(now);
+
+        return call != null && interrupted && now - interruptedAt >= ABANDON_NANOS;
     }
 
-    /** The same, also if its job has already gone on. */
-    boolean hasOutlastedInterrupt(long now) {
-        return call != null && interrupted && now - interruptedAt >= ABANDON_NANOS;
+    /** The same, while its jobs still wait for it. */
+    boolean mustBeAbandoned(long now) {
+        return ignoresInterrupt(now) && !abandoned && !aborting;
     }
 
     /** Whether its job has gone on without a call of the same method with the same event, which must not be overtaken. */

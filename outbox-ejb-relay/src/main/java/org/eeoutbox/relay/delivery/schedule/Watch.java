@@ -22,7 +22,7 @@ public interface Watch {
         }
     };
 
-    /** Whether a call may begin. */
+    /** Whether the event is still this run's to call. */
     enum Admission {
         GRANTED,
         /** The job was cancelled, its batch is overdue, or the application is stopping. */
@@ -32,16 +32,14 @@ public interface Watch {
         /** The same call is still running in a batch that was aborted, but has not timed out. */
         STILL_IN_BATCH,
         /** The same call was {@linkplain CallTerms#isLeftBehind left behind}, and has neither returned nor ignored an interrupt. */
-        STILL_BEHIND,
-        /** The consumer has as many slow calls as its threads or the pool allow. */
-        NO_ROOM
+        STILL_BEHIND
     }
 
     /** If the call is granted, {@link #end} must follow. */
     Admission begin(Call call, CallTerms terms);
 
     /**
-     * If the job has to run again after this run, it first waits until the condition holds, or a call that had no room has some.
+     * If the job has to run again after this run, it first waits until the condition holds.
      * Meanwhile it takes no thread, but counts against its source's capacity, so that no further jobs pile up. The condition runs
      * under the scheduler's lock.
      */

@@ -1,7 +1,7 @@
 package org.eeoutbox.relay.delivery.schedule;
 
-import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -21,31 +21,35 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
  */
 final class Watchdog {
 
-    private final Scheduler scheduler;
+    private final ChannelJobs jobs;
     private final ConsumerSettings settings;
-    private final CallThreads threads;
+    private final Batcher batcher;
+    private final Gate gate;
     private final LogLimiter limiter;
 
-    Watchdog(Scheduler scheduler, ConsumerSettings settings, CallThreads threads, LogLimiter limiter) {
-        this.scheduler = scheduler;
+    Watchdog(ChannelJobs jobs, ConsumerSettings settings, Batcher batcher, Gate gate) {
+        this.jobs = jobs;
         this.settings = settings;
-        this.threads = threads;
-        this.limiter = limiter;
+        this.batcher = batcher;
+        this.gate = gate;
+        this.limiter = new LogLimiter(jobs.clock);
     }
 
-    /** A call must not overtake its own earlier call, which is still running on another thread. */
-    Watch.Admission admit(Run run, Call call, Collection<Run> runs, long now) {
-        if (run.cancelled || run.job.cancelled || run.isOverdue(settings.slowAfter(), now)) {
+    /** Starts to time a call, unless it would overtake its own earlier call, which is still running on another thread. */
+    Watch.Admission begin(Run run, Call call, CallTerms terms, long now) {
+        if (jobs.stopped || run.cancelled || run.job.cancelled || run.isOverdue(settings.slowAfter(), now)) {
             return Watch.Admission.WITHDRAWN;
         }
-        for (Run other : threads.slow() > 0 ? runs : List.<Run>of()) {
+        for (Run other : jobs.threads.slow() > 0 ? jobs.runs : List.<Run>of()) {
             if (other.isStuckIn(call)) {
                 if (other.group != null) {
                     return hasTimedOut(other, now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_IN_BATCH;
                 }
-                return other.hasOutlastedInterrupt(now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
+                return other.ignoresInterrupt(now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
             }
         }
+        run.begin(call, terms, now);
+        moveApartIfDue(run, now);
         return Watch.Admission.GRANTED;
     }
 
@@ -53,8 +57,7 @@ final class Watchdog {
         return settings.timeout().filter(limit -> run.hasTimedOut(limit, now)).isPresent();
     }
 
-    /** Returns whether the run has become slow, which changes the scheduler's capacity. */
-    boolean inspect(Run run, long now) {
+    void inspect(Run run, long now) {
         if (hasTimedOut(run, now)) {
             run.interrupt(
                     "it has exceeded '" + settings.timeoutKey() + "' ("
@@ -66,35 +69,100 @@ final class Watchdog {
             run.cancelled = true;
             run.interrupt(now);
         }
-        if (run.mustMoveApart(now)) {
-            scheduler.moveApart(run);
-        }
+        moveApartIfDue(run, now);
         if (run.mustLeaveCallBehind()) {
-            scheduler.runElsewhere(run);
+            runElsewhere(run);
         }
         boolean stuck = run.ignoresInterrupt(now);
-        if (stuck && run.group != null) {
-            scheduler.abort(run, run.group);
-        } else if (stuck) {
+        if (stuck) {
+            run.terms().stuck();
+        }
+        if (run.mustBeAbandoned(now)) {
+            abandon(run);
+        }
+        if (stuck || run.exceeds(settings.slowAfter(), now)) {
+            run.describe(now).filter(call -> run.isReportDue(now)).ifPresent(call -> logSlow(call, run));
+            if (!run.slow) {
+                replace(run);
+                if (jobs.threads.areAllSlow()) {
+                    ConsumerLog.NO_THREADS.limited(
+                            limiter, "", null, settings.channel(), jobs.threads.shared(), advice());
+                }
+            }
+        }
+    }
+
+    /** Gives a run's place to a spare thread. */
+    void replace(Run run) {
+        freePlace(run);
+        gate.becameSlow(run.job.task);
+    }
+
+    /** Gives a run's place to a thread of its consumer's own, which leaves the spare threads to the other consumers. */
+    private void moveApartIfDue(Run run, long now) {
+        if (run.mustMoveApart(now)) {
+            gate.movedApart(run.job.task, run.slow);
+            freePlace(run);
+            run.apart = true;
+            jobs.threads.addApart(1);
+        }
+    }
+
+    private void freePlace(Run run) {
+        if (!run.slow) {
+            run.slow = true;
+            jobs.threads.addSlow(1);
+            run.unload();
+        }
+        jobs.capacityGrew = true;
+        jobs.watch.signal();
+        jobs.work.signal();
+    }
+
+    private void abandon(Run run) {
+
+        if (run.group != null) {
+            abort(run, run.group);
+        } else {
             Call call = run.call().orElseThrow();
             run.job.task.timedOut(call, CallTimeoutException.stillRunning(call, settings));
-            scheduler.runElsewhere(run);
+            runElsewhere(run);
         }
-        if (!stuck && !run.exceeds(settings.slowAfter(), now)) {
-            return false;
+    }
+
+    /** Hands the job of a call that hangs to another thread. */
+    private void runElsewhere(Run run) {
+        run.abandoned = true;
+        jobs.lanes.makeReady(run.job);
+    }
+
+    /**
+     * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. While that
+     * is not done, the jobs stay with the batch, and it is tried again every second.
+     */
+    private void abort(Run run, Group group) {
+        batcher.pause();
+        BooleanSupplier releaseLocks = group.batch().abort();
+        Runnable releaseJobs = () -> {
+            if (jobs.runs.contains(run)) {
+                run.abandoned = true;
+                group.release(jobs.lanes);
+            }
+        };
+        Runnable abort =
+                () -> jobs.locked(releaseLocks.getAsBoolean() ? releaseJobs : () -> run.abortLater(jobs.now()));
+        try {
+            jobs.threads.aside(abort).start();
+            run.aborting = true;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            unexpected(e);
         }
-        run.describe(now).ifPresent(call -> logSlow(call, run));
-        if (run.slow) {
-            run.call().ifPresent(call -> scheduler.callIsSlow(run));
-            return false;
+    }
+
+    void unexpected(Throwable cause) {
+        if (!jobs.closed) {
+            ConsumerLog.UNEXPECTED.limited(limiter, "", cause, settings.channel());
         }
-        scheduler.replace(run);
-        run.call().ifPresent(call -> scheduler.callIsSlow(run));
-        if (threads.areAllSlow()) {
-            int all = threads.mostCalls(/* expectedSlow= */ true);
-            ConsumerLog.NO_THREADS.limited(limiter, "", null, settings.channel(), all, advice());
-        }
-        return true;
     }
 
     /** What ends a hanging call, given the timeout that is set. */

@@ -1,6 +1,9 @@
 package org.eeoutbox.relay.delivery.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.EVENT;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.NEW_COPY;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.RETRY;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -8,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.IsolationSettings;
-import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation.Config;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission.Answer;
 import org.junit.jupiter.api.Test;
 
 class ConsumerIsolationTest {
@@ -19,265 +22,295 @@ class ConsumerIsolationTest {
     private static final Duration SLOW_AFTER = Duration.ofSeconds(5);
 
     private final AtomicLong clock = new AtomicLong(-3 * SECOND);
-    private ConsumerIsolation billing = with(new Config(true, SLOW_AFTER, IsolationSettings.NONE));
+    private ConsumerIsolation billing = with(true, IsolationSettings.NONE);
 
-    private ConsumerIsolation with(Config config) {
+    private ConsumerIsolation with(boolean diverts, IsolationSettings settings) {
+        var admission = new CallAdmission(
+                new CallLimits(2, 8, SLOW_AFTER, true, diverts),
+                new PoolReserve(wanted -> wanted, clock::get),
+                clock::get);
         return new ConsumerIsolation(
-                config, new IsolationLog("orders", "billing", new LogLimiter(clock::get)), clock::get);
+                admission, settings, new IsolationLog("orders", "billing", new LogLimiter(clock::get)));
+    }
+
+    private static CallSubject of(CallSubject.Kind kind, String tenant) {
+        return of(kind, tenant, "order");
+    }
+
+    private static CallSubject of(CallSubject.Kind kind, String tenant, Object aggregate) {
+        return new CallSubject(kind, tenant, true, aggregate, () -> aggregate);
+    }
+
+    private Answer ask(CallSubject.Kind kind, String tenant) {
+        return billing.admission.decide(new ConsumerTurn(billing, of(kind, tenant)));
     }
 
     private void failSlowly(String tenant) {
-        billing.failed(tenant, false, 4 * SECOND);
+        billing.failed(of(EVENT, tenant), 4 * SECOND);
     }
 
     @Test
     void slowFailuresDivertOnceTheyHaveTakenASecondAndASuccessEndsThat() {
-        IntStream.range(0, 100).forEach(i -> billing.failed(null, false, 99 * MILLI));
-        billing.failed(null, false, 900 * MILLI);
-        billing.succeeded(null, MILLI);
-        billing.failed(null, false, 900 * MILLI);
-        assertThat(billing.parksEvents(null) || billing.isSuspect() || billing.isDiverted())
+        IntStream.range(0, 100).forEach(i -> billing.failed(of(EVENT, ""), 99 * MILLI));
+        billing.failed(of(EVENT, ""), 900 * MILLI);
+        billing.succeeded(of(EVENT, ""), MILLI);
+        billing.failed(of(EVENT, ""), 900 * MILLI);
+        assertThat(billing.parksEvents("") || billing.state("") != ConsumerState.HEALTHY || billing.isDiverted())
                 .isFalse();
 
-        billing.failed(null, false, 100 * MILLI);
+        billing.failed(of(EVENT, ""), 100 * MILLI);
 
-        assertThat(billing.parksEvents(null) && billing.isDiverted()).isTrue();
-        assertThat(billing.awaitsSuccess(null) && billing.hasFailedSlowly(null)).isTrue();
-        billing.succeeded(null, MILLI);
-        assertThat(billing.parksEvents(null) || billing.isDiverted()).isFalse();
-        assertThat(billing.awaitsSuccess(null) || billing.hasFailedSlowly(null)).isFalse();
+        assertThat(billing.parksEvents("") && billing.isDiverted()).isTrue();
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 0)).isTrue();
+        billing.succeeded(of(EVENT, ""), MILLI);
+        assertThat(billing.parksEvents("") || billing.isDiverted()).isFalse();
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 0)).isFalse();
     }
 
     @Test
-    void aHangDivertsWithoutCountingAsAFailure() {
-        assertThat(billing.isOverdue(null, 5 * SECOND - 1)).isFalse();
-        assertThat(billing.isOverdue(null, 5 * SECOND)).isTrue();
+    void aHangDiverts() {
+        assertThat(billing.isOverdue("", 5 * SECOND - 1)).isFalse();
+        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
 
-        billing.hangs(null, false, 5 * SECOND);
+        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
 
-        assertThat(billing.parksEvents(null)).isTrue();
-        assertThat(billing.hasFailedSlowly(null)).isFalse();
+        assertThat(billing.parksEvents("")).isTrue();
     }
 
     @Test
-    void slowRetriesMakeItASuspectForTenMinutesAndDivertNothing() {
-        billing.failed(null, true, 4 * SECOND);
-        billing.succeeded(null, MILLI);
-        billing.hangs(null, true, 5 * SECOND);
+    void slowRetriesHaveItWatchedForTenMinutesAndDivertNothing() {
+        billing.failed(of(RETRY, ""), 4 * SECOND);
+        billing.succeeded(of(EVENT, ""), MILLI);
+        billing.stall(of(RETRY, ""), "hangs for", 5 * SECOND);
 
-        assertThat(billing.parksEvents(null)).isFalse();
+        assertThat(billing.parksEvents("")).isFalse();
         clock.addAndGet(TEN_MINUTES - 1);
-        assertThat(billing.isSuspect()).isTrue();
+        assertThat(billing.state("") != ConsumerState.HEALTHY).isTrue();
         clock.incrementAndGet();
-        assertThat(billing.isSuspect()).isFalse();
+        assertThat(billing.state("") != ConsumerState.HEALTHY).isFalse();
     }
 
     @Test
     void eachRelapseLastsLongerUpToFiveMinutes() {
-        failSlowly(null);
-        billing.succeeded(null, MILLI);
+        failSlowly("");
+        billing.succeeded(of(EVENT, ""), MILLI);
 
         for (int seconds : new int[] {10, 20, 40, 80, 160, 300, 300}) {
-            failSlowly(null);
-            failSlowly(null);
-            billing.succeeded(null, MILLI);
+            failSlowly("");
+            failSlowly("");
+            billing.succeeded(of(EVENT, ""), MILLI);
             clock.addAndGet(seconds * SECOND - 1);
-            assertThat(billing.parksEvents(null)).isTrue();
+            assertThat(billing.parksEvents("")).isTrue();
             clock.incrementAndGet();
-            assertThat(billing.parksEvents(null)).isFalse();
+            assertThat(billing.parksEvents("")).isFalse();
         }
     }
 
     @Test
     void afterASlowSuccessOnlyACallThatTakesTwiceAsLongIsOverdue() {
-        billing.hangs(null, false, 5 * SECOND);
+        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
 
-        billing.succeeded(null, 10 * SECOND);
-        billing.succeeded(null, 6 * SECOND);
+        billing.succeeded(of(EVENT, ""), 10 * SECOND);
+        billing.succeeded(of(EVENT, ""), 6 * SECOND);
 
-        assertThat(billing.parksEvents(null) || billing.isInTrouble(null)).isFalse();
-        assertThat(billing.isOverdue(null, 20 * SECOND - 1)).isFalse();
-        assertThat(billing.isOverdue(null, 20 * SECOND)).isTrue();
+        assertThat(billing.parksEvents("")).isFalse();
+        assertThat(billing.isOverdue("", 20 * SECOND - 1)).isFalse();
+        assertThat(billing.isOverdue("", 20 * SECOND)).isTrue();
         clock.addAndGet(TEN_MINUTES);
-        assertThat(billing.isOverdue(null, 5 * SECOND)).isTrue();
+        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
     }
 
     @Test
     void hangingCallsThatSucceedAtTheRecoveryDoNotHideTheNextHang() {
-        billing.hangs(null, false, 5 * SECOND);
-        billing.succeeded(null, 55 * SECOND);
+        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
+        billing.succeeded(of(EVENT, ""), 55 * SECOND);
 
-        billing.succeeded(null, MILLI);
+        billing.succeeded(of(EVENT, ""), MILLI);
 
-        assertThat(billing.isOverdue(null, 5 * SECOND)).isTrue();
-        assertThat(billing.isInTrouble(null)).isTrue();
+        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
+        assertThat(billing.state("")).isEqualTo(ConsumerState.WATCHED);
     }
 
     @Test
     void itCatchesUpOnItsOwnThreadsForAsLongAsThatTakesUnlessItsCallsAreQuick() {
-        billing = with(new Config(true, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
-        IntStream.range(0, 6).forEach(order -> billing.countFailure(null, order, false, 0));
-        billing.offerCopy(null, "probe", false);
-        billing.succeeded(null, 20 * MILLI);
-        assertThat(billing.isNotQuick(0)).isTrue();
+        billing = with(true, new IsolationSettings(Optional.empty(), true));
+        IntStream.range(0, 6).forEach(order -> billing.countFailure(of(EVENT, "", order), false, 0));
+        billing.offer(of(NEW_COPY, ""));
+        billing.succeeded(of(EVENT, ""), 20 * MILLI);
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 0)).isTrue();
 
         for (int i = 0; i < 3; i++) {
             clock.addAndGet(TEN_MINUTES - 1);
-            billing.offerCopy(null, "backlog", false);
+            billing.offer(of(NEW_COPY, ""));
         }
 
-        assertThat(billing.isSuspect()).isTrue();
-        billing.succeeded(null, 20 * MILLI - 1);
-        assertThat(billing.isNotQuick(0)).isFalse();
-        assertThat(billing.isNotQuick(20 * MILLI)).isTrue();
+        assertThat(billing.state("") != ConsumerState.HEALTHY).isTrue();
+        billing.succeeded(of(EVENT, ""), 20 * MILLI - 1);
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 0)).isFalse();
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 20 * MILLI)).isTrue();
         clock.addAndGet(TEN_MINUTES - 1);
-        billing.offerCopy(null, "poison", true);
+        new ConsumerTurn(billing, of(RETRY, "")).enter(false);
         clock.incrementAndGet();
-        assertThat(billing.isSuspect()).isFalse();
+        assertThat(billing.state("") != ConsumerState.HEALTHY).isFalse();
     }
 
     @Test
-    void afterAStartALastAttemptWaitsForASuccessOrFor35Seconds() {
-        assertThat(billing.isUndecided(null)).isFalse();
-        Config breaker = new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true));
-        billing = with(breaker);
-        ConsumerIsolation working = with(breaker);
-        working.succeeded(null, MILLI);
+    void afterAStartALastAttemptWaitsForASuccessOrFor15Seconds() {
+        assertThat(billing.isUndecided("")).isFalse();
+        var breaker = new IsolationSettings(Optional.empty(), true);
+        billing = with(false, breaker);
+        ConsumerIsolation working = with(false, breaker);
+        working.succeeded(of(EVENT, ""), MILLI);
         clock.addAndGet(TEN_MINUTES);
 
-        assertThat(billing.isUndecided(null)).isTrue();
-        assertThat(working.isUndecided(null)).isFalse();
-        clock.addAndGet(35 * SECOND - 1);
-        assertThat(billing.isUndecided(null)).isTrue();
+        assertThat(billing.isUndecided("")).isTrue();
+        assertThat(working.isUndecided("")).isFalse();
+        clock.addAndGet(15 * SECOND - 1);
+        assertThat(billing.isUndecided("")).isTrue();
         clock.incrementAndGet();
-        assertThat(billing.isUndecided(null)).isFalse();
+        assertThat(billing.isUndecided("")).isFalse();
     }
 
     @Test
     void withItsKeyASlowSuccessDivertsUntilCallsAreQuickAgain() {
-        billing = with(new Config(true, SLOW_AFTER, new IsolationSettings(Optional.of(Duration.ofMillis(500)), false)));
-        billing.succeeded(null, 500 * MILLI - 1);
-        assertThat(billing.parksEvents(null)).isFalse();
+        billing = with(true, new IsolationSettings(Optional.of(Duration.ofMillis(500)), false));
+        billing.succeeded(of(EVENT, ""), 500 * MILLI - 1);
+        assertThat(billing.parksEvents("")).isFalse();
 
-        billing.succeeded(null, 500 * MILLI);
-        assertThat(billing.parksEvents(null)).isTrue();
-        billing.succeeded(null, 10 * SECOND);
-        assertThat(billing.parksEvents(null) && billing.isSuspect()).isTrue();
+        billing.succeeded(of(EVENT, ""), 500 * MILLI);
+        assertThat(billing.parksEvents("")).isTrue();
+        billing.succeeded(of(EVENT, ""), 10 * SECOND);
+        assertThat(billing.parksEvents("") && billing.state("") != ConsumerState.HEALTHY)
+                .isTrue();
 
         clock.addAndGet(10 * SECOND);
-        billing.succeeded(null, MILLI);
-        assertThat(billing.parksEvents(null)).isFalse();
-        billing.failed(null, false, 500 * MILLI);
-        assertThat(billing.parksEvents(null)).isTrue();
+        billing.succeeded(of(EVENT, ""), MILLI);
+        assertThat(billing.parksEvents("")).isFalse();
+        billing.failed(of(EVENT, ""), 500 * MILLI);
+        assertThat(billing.parksEvents("")).isTrue();
     }
 
     @Test
     void oneTenantIsDivertedAloneAndTwoDivertAllUntilAnySucceeds() {
         failSlowly("a");
-        assertThat(billing.parksEvents("c") || billing.parksEvents(null)).isFalse();
+        assertThat(billing.parksEvents("c") || billing.parksEvents("")).isFalse();
 
         failSlowly("b");
         assertThat(billing.parksEvents("c")).isTrue();
 
-        billing.succeeded("c", MILLI);
+        billing.succeeded(of(EVENT, "c"), MILLI);
         assertThat(billing.parksEvents("c")).isFalse();
         assertThat(billing.parksEvents("a") && billing.parksEvents("b")).isTrue();
     }
 
     @Test
     void aDiversionLastsWhileCopiesAreOfferedAndIsForgottenWhenIdle() {
-        failSlowly(null);
+        failSlowly("");
         for (int i = 0; i < 3; i++) {
             clock.addAndGet(TEN_MINUTES - 1);
-            assertThat(billing.offerCopy(null, "order", false)).isNull();
+            assertThat(billing.offer(of(NEW_COPY, ""))).isFalse();
         }
-        assertThat(billing.isDiverted() && billing.isSuspect()).isTrue();
+        assertThat(billing.isDiverted() && billing.state("") != ConsumerState.HEALTHY)
+                .isTrue();
 
         clock.addAndGet(TEN_MINUTES);
 
-        assertThat(billing.parksEvents(null)).isFalse();
+        assertThat(billing.parksEvents("")).isFalse();
         assertThat(billing.isDiverted()).isFalse();
     }
 
     @Test
     void aNewEventIsAProbeOnlyIfNoCopyHasComeForThirtySeconds() {
-        failSlowly(null);
-        assertThat(billing.isDirectProbe(null)).isFalse();
-        billing.offerCopy(null, "order", false);
+        failSlowly("");
+        assertThat(billing.offer(of(EVENT, ""))).isFalse();
+        billing.offer(of(NEW_COPY, ""));
         clock.addAndGet(60 * SECOND);
-        assertThat(billing.isDirectProbe(null)).isFalse();
+        assertThat(billing.offer(of(EVENT, ""))).isFalse();
         clock.addAndGet(30 * SECOND - 1);
-        assertThat(billing.isDirectProbe(null)).isFalse();
+        assertThat(billing.offer(of(EVENT, ""))).isFalse();
 
         clock.incrementAndGet();
 
-        assertThat(billing.isDirectProbe(null)).isTrue();
-        assertThat(billing.isDirectProbe(null)).isFalse();
+        assertThat(billing.offer(of(EVENT, ""))).isTrue();
+        assertThat(billing.offer(of(EVENT, ""))).isFalse();
     }
 
     @Test
-    void aTenantsTimeWithoutRoomGrowsUntilAQuickCallSucceeds() {
-        assertThat(billing.timeWithoutRoom("a")).isZero();
-        clock.addAndGet(40 * SECOND);
-        billing.succeeded("a", 10 * SECOND);
-        assertThat(billing.timeWithoutRoom("a")).hasSeconds(40);
-        assertThat(billing.timeWithoutRoom("b")).isZero();
+    void aHundredPostponedRowsOfTenantsComeDueInASecond() {
+        assertThat(billing.postponement(of(RETRY, "a"))).hasSeconds(1);
+        IntStream.range(2, 50_000).forEach(row -> billing.postponement(of(RETRY, "t" + row % 7)));
 
-        billing.succeeded("a", MILLI);
+        assertThat(billing.postponement(of(RETRY, "a"))).hasSeconds(500);
+        assertThat(billing.postponement(of(RETRY, ""))).hasSeconds(1);
+        clock.addAndGet(500 * SECOND);
+        assertThat(billing.postponement(of(RETRY, "a"))).hasSeconds(1);
+    }
 
-        assertThat(billing.timeWithoutRoom("a")).isZero();
+    @Test
+    void retriesThatFailSlowlyPauseForAsLongAsTheyHaveTakenUpToSlowAfter() {
+        for (int seconds : new int[] {1, 4, 60}) {
+            billing.failed(of(RETRY, ""), seconds * SECOND);
+            billing.succeeded(of(EVENT, ""), MILLI);
+            clock.addAndGet(Math.min(5, seconds) * SECOND - 1);
+            assertThat(ask(RETRY, "")).isEqualTo(Answer.YIELD);
+            assertThat(ask(NEW_COPY, "")).isEqualTo(Answer.BEGIN);
+            clock.incrementAndGet();
+            assertThat(ask(RETRY, "")).isEqualTo(Answer.BEGIN);
+        }
+        billing.failed(of(RETRY, ""), SECOND);
+        billing.succeeded(of(RETRY, ""), MILLI);
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.BEGIN);
     }
 
     @Test
     void namesOfTenantsCannotFillTheMemory() {
         failSlowly("first");
-        billing.succeeded("well", MILLI);
+        billing.succeeded(of(EVENT, "well"), MILLI);
 
-        IntStream.rangeClosed(0, 10_000).forEach(i -> billing.failed("tenant " + i, true, 100 * MILLI));
+        IntStream.rangeClosed(0, 10_000).forEach(i -> billing.failed(of(RETRY, "tenant " + i), 100 * MILLI));
 
         assertThat(billing.parksEvents("first")).isFalse();
     }
 
     @Test
     void withoutItsConditionsNothingHappens() {
-        billing = with(new Config(false, SLOW_AFTER, IsolationSettings.NONE));
+        billing = with(false, IsolationSettings.NONE);
 
-        failSlowly(null);
-        IntStream.range(0, 10).forEach(order -> billing.countFailure(null, order, false, 0));
+        failSlowly("");
+        IntStream.range(0, 10).forEach(order -> billing.countFailure(of(EVENT, "", order), false, 0));
 
-        assertThat(billing.parksEvents(null) || billing.isOverdue(null, TEN_MINUTES))
+        assertThat(billing.parksEvents("") || billing.isOverdue("", TEN_MINUTES))
                 .isFalse();
     }
 
     @Test
     void aBreakerParksTheEventsOfItsTenantAlsoForAChannelsOnlyConsumer() {
-        billing = with(new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
+        billing = with(false, new IsolationSettings(Optional.empty(), true));
 
-        assertThat(IntStream.range(0, 6).mapToObj(order -> billing.countFailure("a", order, false, 0)))
+        assertThat(IntStream.range(0, 6).mapToObj(order -> billing.countFailure(of(EVENT, "a", order), false, 0)))
                 .containsExactly(false, false, false, false, false, true);
 
-        assertThat(billing.parksEvents("a") && billing.isOpen("a") && billing.isCircuitOpen())
-                .isTrue();
-        assertThat(billing.parksEvents("b") || billing.isOpen("b") || billing.isDiverted())
-                .isFalse();
-        assertThat(billing.mayProbe("a")).isFalse();
-        assertThat(billing.offerCopy("a", "new", false)).isEqualTo(OutageBreaker.Answer.NOT_DUE);
+        assertThat(billing.parksEvents("a") && billing.isCircuitOpen()).isTrue();
+        assertThat(billing.parksEvents("b") || billing.isDiverted()).isFalse();
+        assertThat(ask(RETRY, "a")).isEqualTo(Answer.CIRCUIT_OPEN);
+        assertThat(ask(NEW_COPY, "a")).isEqualTo(Answer.BEGIN);
+        assertThat(new ConsumerTurn(billing, of(RETRY, "a")).isHeldBack()).isFalse();
         clock.addAndGet(TEN_MINUTES);
-        assertThat(billing.mayProbe("a")).isTrue();
-        assertThat(billing.offerCopy("a", "new", false)).isEqualTo(OutageBreaker.Answer.PROBE);
-        billing.succeeded("a", MILLI);
+        assertThat(billing.state("a")).isEqualTo(ConsumerState.OPEN);
+        assertThat(ask(RETRY, "a")).isEqualTo(Answer.BEGIN);
+        billing.succeeded(of(EVENT, "a"), MILLI);
         assertThat(billing.parksEvents("a") || billing.isCircuitOpen()).isFalse();
-        assertThat(billing.mayProbe("a")).isTrue();
     }
 
     @Test
     void manyTenantsWithFewEventsEachOpenTheirBreakersUnlessOneSucceeds() {
-        billing = with(new Config(false, SLOW_AFTER, new IsolationSettings(Optional.empty(), true)));
-        IntStream.range(0, 5).forEach(tenant -> billing.countFailure("t" + tenant, "order", false, 0));
-        billing.succeeded("well", MILLI);
+        billing = with(false, new IsolationSettings(Optional.empty(), true));
+        IntStream.range(0, 5).forEach(tenant -> billing.countFailure(of(EVENT, "t" + tenant, "order"), false, 0));
+        billing.succeeded(of(EVENT, "well"), MILLI);
 
-        assertThat(IntStream.range(0, 6).mapToObj(tenant -> billing.countFailure("u" + tenant, "order", false, 0)))
+        assertThat(IntStream.range(0, 6)
+                        .mapToObj(tenant -> billing.countFailure(of(EVENT, "u" + tenant, "order"), false, 0)))
                 .containsExactly(false, false, false, false, false, true);
-        assertThat(billing.countFailure("u0", "order", true, 0)).isTrue();
+        assertThat(billing.countFailure(of(EVENT, "u0", "order"), true, 0)).isTrue();
     }
 }

@@ -1,11 +1,7 @@
 package org.eeoutbox.relay.delivery.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.eeoutbox.relay.delivery.isolation.OutageBreaker.Answer.NOT_DUE;
-import static org.eeoutbox.relay.delivery.isolation.OutageBreaker.Answer.PROBE;
-import static org.eeoutbox.relay.delivery.isolation.OutageBreaker.Answer.PROBED_ALREADY;
 
-import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +11,10 @@ class OutageBreakerTest {
 
     private final OutageBreaker breaker = new OutageBreaker();
     private long now = 7 * SECOND;
+    private boolean outage;
 
     private void fail(int aggregates, boolean retry) {
-        IntStream.range(0, aggregates).forEach(aggregate -> breaker.failure(aggregate, retry, 0, now));
+        IntStream.range(0, aggregates).forEach(aggregate -> outage = breaker.failure(aggregate, retry, 0, now));
     }
 
     @Test
@@ -27,13 +24,14 @@ class OutageBreakerTest {
         breaker.success(now);
         breaker.failure("sixth", false, 0, now);
         fail(4, false);
-        assertThat(breaker.isOpen()).isFalse();
+        assertThat(outage).isFalse();
 
         fail(5, false);
 
-        assertThat(breaker.isOpen()).isTrue();
+        assertThat(outage).isTrue();
         breaker.success(now);
-        assertThat(breaker.isOpen()).isFalse();
+        fail(1, false);
+        assertThat(outage).isFalse();
     }
 
     @Test
@@ -41,21 +39,21 @@ class OutageBreakerTest {
         breaker.success(now);
         now += 15 * SECOND - 1;
         fail(40, true);
-        assertThat(breaker.isOpen()).isFalse();
+        assertThat(outage).isFalse();
 
         now++;
         fail(6, true);
 
-        assertThat(breaker.isOpen()).isTrue();
+        assertThat(outage).isTrue();
     }
 
     @Test
-    void itIsUndecidedForTenSecondsOrTwoCallsAfterEachFurtherAggregate() {
+    void itIsUndecidedFor15SecondsOrTwoCallsAfterEachFurtherAggregate() {
         assertThat(breaker.isUndecided(-SECOND)).isFalse();
         breaker.failure("a", false, SECOND, now);
         breaker.failure("a", true, SECOND, now + SECOND);
-        assertThat(breaker.isUndecided(now + 10 * SECOND - 1)).isTrue();
-        assertThat(breaker.isUndecided(now + 10 * SECOND)).isFalse();
+        assertThat(breaker.isUndecided(now + 15 * SECOND - 1)).isTrue();
+        assertThat(breaker.isUndecided(now + 15 * SECOND)).isFalse();
 
         breaker.failure("b", false, 60 * SECOND, now);
         assertThat(breaker.isUndecided(now + 120 * SECOND - 1)).isTrue();
@@ -63,53 +61,36 @@ class OutageBreakerTest {
 
         breaker.success(now);
         assertThat(breaker.isUndecided(now)).isFalse();
-        fail(6, false);
-        assertThat(breaker.isUndecided(now)).isFalse();
     }
 
     @Test
     void retriesOpenItAfterARestart() {
         fail(6, true);
 
-        assertThat(breaker.isOpen()).isTrue();
+        assertThat(outage).isTrue();
     }
 
     @Test
     void probesBecomeRarerUpToOneInTenSeconds() {
-        fail(6, false);
-
-        for (int seconds : new int[] {1, 2, 4, 8, 10, 10}) {
-            now += seconds * SECOND - 1;
-            assertThat(breaker.ask(now, now)).isEqualTo(NOT_DUE);
-            now++;
-            assertThat(breaker.ask(now, now)).isEqualTo(PROBE);
-            breaker.failure(now, false, 0, now);
+        for (int seconds : new int[] {2, 4, 8, 10, 10}) {
+            breaker.probe(now, now);
+            now += seconds * SECOND;
+            assertThat(breaker.mayProbe(now, now - 1)).isFalse();
+            assertThat(breaker.mayProbe(now, now)).isTrue();
         }
+        breaker.success(now);
+        assertThat(breaker.interval()).isEqualTo(SECOND);
     }
 
     @Test
-    void anAggregateIsProbedAgainOnlyWhenNoOtherHasTurnedUp() {
-        fail(6, false);
-        assertThat(breaker.ask(0, now + SECOND)).isEqualTo(PROBED_ALREADY);
-        now += 1_000 * SECOND;
-        assertThat(breaker.ask("poison", now)).isEqualTo(PROBE);
-        now += 30 * SECOND;
-        assertThat(breaker.ask("poison", now)).isEqualTo(PROBED_ALREADY);
-        assertThat(breaker.ask("other", now)).isEqualTo(PROBE);
-
-        now += 45 * SECOND - 1;
-        assertThat(breaker.ask("poison", now)).isEqualTo(PROBED_ALREADY);
-        now++;
-
-        assertThat(breaker.ask("poison", now)).isEqualTo(PROBE);
-        assertThat(breaker.ask("other", now)).isEqualTo(NOT_DUE);
-    }
-
-    @Test
-    void postponementsGrowWithTheOutageUpToHalfAMinute() {
-        fail(6, false);
-
-        assertThat(IntStream.of(0, 40, 1_000).mapToObj(seconds -> breaker.postponement(now + seconds * SECOND)))
-                .containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(30));
+    void aCopyIsProbedAgainOnlyWhenNoOtherHasTurnedUp() {
+        breaker.probe("poison", now);
+        for (int round = 0; round < 2; round++) {
+            assertThat(breaker.mayProbe("other", now + 2 * SECOND)).isTrue();
+            now += 1_000 * SECOND;
+            assertThat(breaker.mayProbe("poison", now)).isFalse();
+        }
+        assertThat(breaker.mayProbe("poison", now + 4 * SECOND - 1)).isFalse();
+        assertThat(breaker.mayProbe("poison", now + 4 * SECOND)).isTrue();
     }
 }

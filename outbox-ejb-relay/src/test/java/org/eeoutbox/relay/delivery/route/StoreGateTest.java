@@ -20,7 +20,7 @@ import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Gate;
 import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.PoolReserve;
+import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.AfterEach;
@@ -48,11 +48,10 @@ class StoreGateTest {
     private final Scheduler scheduler = new Scheduler(
             settings,
             new CallThreads(1, 2, 0, Thread::new),
-            new PoolReserve(wanted -> wanted, System::nanoTime),
             clock::get,
             Batcher.NONE,
             new TenantGate(gate, settings, 1, clock::get));
-    private final Scheduler.Source source = scheduler.newSource();
+    private final JobSource source = scheduler.newSource();
 
     private final class Work implements StoreGate.Task, Affinity {
         private final String name;

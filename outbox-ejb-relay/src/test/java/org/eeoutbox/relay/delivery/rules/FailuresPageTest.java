@@ -32,7 +32,7 @@ class FailuresPageTest {
         assertThat(cells.get(0))
                 .isEqualTo(steps(kind, Source.LOCAL, OnFailure.PARK))
                 .isEqualTo(steps(kind, Source.BROKER, OnFailure.PARK));
-        if (kind == Kind.CIRCUIT_OPEN) {
+        if (kind == Kind.CIRCUIT_OPEN || kind == Kind.FIRST_CALL) {
             assertThat(cells.subList(1, cells.size())).hasSize(4).containsOnly("needs `park`");
             return;
         }
@@ -50,6 +50,7 @@ class FailuresPageTest {
                 switch (kind) {
                     case FAILED -> "an exception or a timeout";
                     case CIRCUIT_OPEN -> "the same while the [circuit breaker]";
+                    case FIRST_CALL -> "the same in the first call of a [diverted event]";
                     case PERMANENT -> "`PermanentFailureException`";
                     case WAIT -> "`RetryAfterException`";
                     case NO_TENANT -> "a [missing or unknown tenant]";

@@ -59,7 +59,7 @@ class RulesTest {
             ABANDONED        | *                 | *               | 0      | RELEASE        | PT0S     | 0
             STORE_FOUND      | *                 | *               | 0      | POSTPONE       | PT0S     | 0
             STILL_CALLED     | *                 | *               | 50     | POSTPONE       | PT1S     | 0
-            OUTAGE_SUSPECTED | PARKED_COPY       | PARK            | 50     | POSTPONE       | PT1S     | 0
+            YIELDS           | PARKED_COPY       | PARK            | 50     | POSTPONE       | PT1S     | 0
             DEFERRED         | *                 | *               | 50     | POSTPONE       | PT0S     | 0
             DIVERTED         | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
             CIRCUIT_OPEN     | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0

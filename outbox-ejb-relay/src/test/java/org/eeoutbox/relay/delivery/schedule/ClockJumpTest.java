@@ -26,7 +26,7 @@ class ClockJumpTest {
             1,
             Thread::new,
             clock::get);
-    private final Scheduler.Source source = scheduler.newSource();
+    private final JobSource source = scheduler.newSource();
 
     @AfterEach
     void stop() {

@@ -23,10 +23,6 @@ import org.junit.jupiter.api.Test;
 class DeferralTest {
 
     private static final CallTerms SUSPECT = new CallTerms() {
-        @Override
-        public boolean isSuspect() {
-            return true;
-        }
 
         @Override
         public boolean runsApart(long elapsedNanos) {
@@ -36,17 +32,17 @@ class DeferralTest {
 
     private final List<String> steps = new CopyOnWriteArrayList<>();
     private final Semaphore gate = new Semaphore(0);
+    private final Semaphore room = new Semaphore(1);
     private final AtomicLong clock = new AtomicLong();
     private final AtomicInteger runs = new AtomicInteger();
     private final Scheduler scheduler = new Scheduler(
             TestSettings.of(OnFailure.PARK, OptionalInt.empty(), Duration.ofHours(1), 1, Optional.empty()),
             new CallThreads(1, 1, 1, Thread::new),
-            new PoolReserve(wanted -> wanted, clock::get),
             clock::get,
             Batcher.NONE,
             new Gate() {
                 @Override
-                public boolean mayStart(Job.Task task, Scheduler.Source source) {
+                public boolean mayStart(Job.Task task, JobSource source) {
                     return true;
                 }
 
@@ -60,8 +56,8 @@ class DeferralTest {
                     steps.add("apart " + wasSlow);
                 }
             });
-    private final Scheduler.Source copies = scheduler.newSource();
-    private final Scheduler.Source events = scheduler.newSource();
+    private final JobSource copies = scheduler.newSource();
+    private final JobSource events = scheduler.newSource();
 
     @AfterEach
     void stop() {
@@ -76,14 +72,17 @@ class DeferralTest {
     private Job submitCopy(String id) {
         return copies.submit(id, watch -> {
             runs.incrementAndGet();
-            Watch.Admission admission = watch.begin(TestCalls.of(id), SUSPECT);
-            if (admission == Watch.Admission.NO_ROOM) {
-                watch.defer(() -> false);
+            boolean hasRoom = room.tryAcquire();
+            Watch.Admission admission = watch.begin(TestCalls.of(id), hasRoom ? SUSPECT : CallTerms.ORDINARY);
+            if (admission == Watch.Admission.GRANTED && !hasRoom) {
+                watch.end();
+                watch.defer(() -> room.availablePermits() > 0);
                 return Job.Next.retryAfter(0);
             }
             if (admission == Watch.Admission.GRANTED) {
                 gate.acquireUninterruptibly();
                 watch.end();
+                room.release();
             }
             return Job.Next.finish(() -> steps.add(id + " " + admission));
         });
@@ -124,13 +123,12 @@ class DeferralTest {
     }
 
     @Test
-    void aJobRunsAgainWhenAnyOfItsConditionsHoldsAndAtTheLatestAfterTenSeconds() {
+    void aJobRunsAgainWhenItsConditionHoldsAndAtTheLatestAfterTenSeconds() {
         AtomicBoolean due = new AtomicBoolean();
         scheduler.start();
         Job job = copies.submit("1", watch -> {
             due.set(false);
             watch.defer(due::get);
-            watch.defer(() -> false);
             runs.incrementAndGet();
             return Job.Next.retryAfter(0);
         });

@@ -3,10 +3,8 @@ package org.eeoutbox.relay.delivery.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
@@ -18,11 +16,12 @@ class LeftBehindCallTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final CallThreads threads = new CallThreads(1, 1, 1, Thread::new);
+    private final ChannelJobs jobs = new ChannelJobs(threads, () -> 0);
     private final Watchdog watchdog = new Watchdog(
-            null,
+            jobs,
             TestSettings.of(OnFailure.PARK, OptionalInt.empty(), Duration.ofSeconds(5), 1, Optional.empty()),
-            threads,
-            new LogLimiter(() -> 0));
+            Batcher.NONE,
+            Gate.OPEN);
 
     private static Run newRun() {
         return new Run(new Job(null, "lane", watch -> Job.Next.retryAfter(0)), new Thread(), 0);
@@ -36,13 +35,15 @@ class LeftBehindCallTest {
         leftBehind.begin(call, CallTerms.ORDINARY, 0);
         leftBehind.abandoned = true;
         threads.addSlow(1);
-        List<Run> runs = List.of(leftBehind);
+        jobs.runs.add(leftBehind);
         Run copy = newRun();
-        assertThat(watchdog.admit(copy, call, runs, 60 * SECOND)).isEqualTo(Watch.Admission.STILL_BEHIND);
+        assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 60 * SECOND)).isEqualTo(Watch.Admission.STILL_BEHIND);
 
         leftBehind.interrupt(60 * SECOND);
 
-        assertThat(watchdog.admit(copy, call, runs, 61 * SECOND - 1)).isEqualTo(Watch.Admission.STILL_BEHIND);
-        assertThat(watchdog.admit(copy, call, runs, 61 * SECOND)).isEqualTo(Watch.Admission.STILL_RUNNING);
+        assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 61 * SECOND - 1))
+                .isEqualTo(Watch.Admission.STILL_BEHIND);
+        assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 61 * SECOND))
+                .isEqualTo(Watch.Admission.STILL_RUNNING);
     }
 }

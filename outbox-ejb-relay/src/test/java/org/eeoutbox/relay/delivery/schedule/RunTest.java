@@ -61,7 +61,7 @@ class RunTest {
         assertThat(run.ignoresInterrupt(21 * SECOND)).isTrue();
 
         run.abandoned = true;
-        assertThat(run.ignoresInterrupt(21 * SECOND)).as("it is reported once").isFalse();
+        assertThat(run.mustBeAbandoned(21 * SECOND)).as("it is reported once").isFalse();
     }
 
     @Test

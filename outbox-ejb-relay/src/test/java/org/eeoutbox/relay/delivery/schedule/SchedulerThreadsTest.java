@@ -36,7 +36,7 @@ class SchedulerThreadsTest {
     private final List<Blocking> tasks = new CopyOnWriteArrayList<>();
     private final AtomicBoolean refuseNextThread = new AtomicBoolean();
     private Scheduler scheduler;
-    private Scheduler.Source source;
+    private JobSource source;
 
     /** One call, which lasts until it is released or interrupted. */
     private final class Blocking implements Job.Task {

@@ -34,7 +34,7 @@ class WatchdogTest {
             1,
             Thread::new,
             clock::get);
-    private final Scheduler.Source source = scheduler.newSource();
+    private final JobSource source = scheduler.newSource();
 
     /** Makes one call, which may ignore interrupts until the gate opens. */
     private final class Task implements Job.Task {

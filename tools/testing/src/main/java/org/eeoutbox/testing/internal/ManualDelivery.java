@@ -19,6 +19,7 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
@@ -59,7 +60,7 @@ public final class ManualDelivery {
                     judge,
                     List.of(),
                     parks ? (name, shard) -> {} : null,
-                    /* isolates= */ false,
+                    CallAdmission.unlimited(System::nanoTime),
                     System::nanoTime);
             deliveries.put(channel.name(), events);
             if (channel.settings().parks()) {

@@ -101,7 +101,7 @@ class ConsumerOutageTest extends SickConsumerCase {
     }
 
     @Test
-    void onlyProbesAreCalledAndAStopDoesNotWaitForThem() {
+    void eachEventIsCalledOnceAndThenOnlyAsAProbeAndAStopDoesNotWaitForThose() {
         goDown();
         Nodes.Node node = nodes.start();
         fire("orders", aggregates("a", 6), 1);
@@ -112,10 +112,10 @@ class ConsumerOutageTest extends SickConsumerCase {
         fire("orders", later, 1);
 
         awaitShipped(events(later, 1));
-        eventually().until(() -> !waiting("error", "error LIKE 'It is next%'").isEmpty());
+        eventually().until(() -> CALLS.containsAll(events(later, 1)));
         long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
         assertThat(CALLS.stream().filter(event -> event.startsWith("b")).count())
-                .isLessThanOrEqualTo(2 + seconds / 2);
+                .isLessThanOrEqualTo(later.size() + 2 + seconds / 2);
         assertThat(waiting("id", "aggregateid LIKE 'b%' AND attempts > 0")).isEmpty();
         node.stop(Duration.ofMinutes(5));
         assertThat(outbox.pending()).hasSize(66);

@@ -180,7 +180,7 @@ class DiversionTest extends SickConsumerCase {
     }
 
     @Test
-    void parkedEventsThatFailSlowlyDelayNeitherConsumer() {
+    void parkedEventsThatFailSlowlyDelayOnlyTheirOwnConsumerAndOnlyUntilSlowAfter() {
         node = nodes.start();
         List<String> poison = aggregates("poison", 10);
         SickConsumers.service = (event, metadata) -> {
@@ -204,6 +204,8 @@ class DiversionTest extends SickConsumerCase {
         fire("orders", MANY, 1);
 
         awaitShipped(events(MANY, 1));
+        assertThat(RUNNING).as("calls that are not slow yet").hasValue(2);
+        nodes.advance(Duration.ofMinutes(5));
         eventually().untilAsserted(() -> assertThat(billed()).containsExactlyInAnyOrderElementsOf(events(MANY, 1)));
         recover();
         assertDrained(Stream.concat(poison.stream(), MANY.stream()).toList(), 1);

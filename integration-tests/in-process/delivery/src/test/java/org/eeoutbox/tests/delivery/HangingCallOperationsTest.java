@@ -77,6 +77,7 @@ class HangingCallOperationsTest extends SickConsumerCase {
         passTimeUntil(Duration.ZERO, () -> outbox.pending().isEmpty());
         assertThat(String.join(" ", billed())).isEqualTo(effects);
         assertThat(shipped()).containsExactly("a1", "a2");
+        assertThat(log("OUTBOX-323")).as("failures of the consumer").isEmpty();
     }
 
     @Test

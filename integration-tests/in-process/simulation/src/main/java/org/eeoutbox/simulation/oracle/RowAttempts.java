@@ -104,7 +104,7 @@ record RowAttempts(Facts facts, Invocations invocations, Breakers breakers) {
 
     /** The lowest limit among the consumers that have used an attempt. A failure of the inbox or an open breaker may excuse all. */
     private int certainLimit(Step send) {
-        if (breakers.mayHaveBeenOpen(send.consumer, send)) {
+        if (send.diverted || breakers.mayHaveBeenOpen(send.consumer, send)) {
             return Integer.MAX_VALUE;
         }
         List<Step> all = invocations.during(send);

@@ -102,6 +102,7 @@ public final class Step {
     Set<Consumer> consumers = Set.of();
     boolean fromCopy;
     boolean batched;
+    boolean diverted;
     Instant rowCreated = Instant.MIN;
     long thread;
     long start;
@@ -168,6 +169,12 @@ public final class Step {
     /** Marks a call as one with a parked copy, or with a request to reprocess. */
     public Step fromCopy(boolean fromCopy) {
         this.fromCopy = fromCopy;
+        return this;
+    }
+
+    /** Marks a send as one of a diverted event, whose call stands for the direct one. */
+    public Step diverted(boolean diverted) {
+        this.diverted = diverted;
         return this;
     }
 

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery.schedule;
+package org.eeoutbox.relay.delivery.isolation;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery.schedule;
+package org.eeoutbox.relay.delivery.isolation;
 
 import java.time.Duration;
 import java.util.function.IntUnaryOperator;
@@ -75,6 +75,11 @@ public final class PoolReserve {
             return Room.ENOUGH;
         }
         return last.exact() ? Room.NONE : Room.UNKNOWN;
+    }
+
+    /** Whether the counts keep finding too few connections for a further slow call. Does not block. */
+    synchronized boolean isShort() {
+        return last.exact() && last.available() - calls <= reserve();
     }
 
     private int reserve() {

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery.schedule;
+package org.eeoutbox.relay.delivery.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

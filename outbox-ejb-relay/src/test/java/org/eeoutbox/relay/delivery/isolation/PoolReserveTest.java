@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.delivery.schedule;
+package org.eeoutbox.relay.delivery.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.eeoutbox.relay.delivery.schedule.PoolReserve.Room;
+import org.eeoutbox.relay.delivery.isolation.PoolReserve.Room;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

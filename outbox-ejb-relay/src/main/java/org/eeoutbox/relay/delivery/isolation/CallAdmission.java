@@ -1,0 +1,205 @@
+package org.eeoutbox.relay.delivery.isolation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.eeoutbox.relay.delivery.isolation.PoolReserve.Room;
+
+/**
+ * Decides whether a call on one channel may begin. Thread-safe; its lock guards all that the channel has of this package.
+ *
+ * <p>Time alone ends each refusal of a first call, unless slow calls hold all threads or all connections that the consumer may use.
+ * Calls are <em>alike</em> if they have the same consumer and tenant, and are both retries or both first calls. Slow calls leave
+ * threads and connections for those that are not like them, so that poison events and sick tenants cannot crowd sound ones out.
+ */
+public final class CallAdmission {
+
+    enum Answer {
+        BEGIN,
+        /** The event is parked without a call. */
+        PARK,
+        /** It is next, and keeps further events from being read. */
+        WAIT,
+        /** It waits, and lets first calls pass. */
+        YIELD,
+        /** It waits in the database, where it is not in the way of other tenants. */
+        POSTPONE,
+        CIRCUIT_OPEN,
+        /** The pool has to be counted first. */
+        UNKNOWN
+    }
+
+    private static final int BACK_OFF_FACTOR = 3;
+
+    final CallLimits limits;
+    final LongSupplier clock;
+    private final PoolReserve pool;
+    private final List<ConsumerTurn> running = new ArrayList<>();
+
+    public CallAdmission(CallLimits limits, PoolReserve pool, LongSupplier nanoClock) {
+        this.limits = limits;
+        this.pool = pool;
+        this.clock = nanoClock;
+    }
+
+    /** Lets every call begin, for a test kit that makes them one at a time. */
+    public static CallAdmission unlimited(LongSupplier nanoClock) {
+        var none = new CallLimits(Integer.MAX_VALUE, 0, Duration.ZERO, false, false);
+        return new CallAdmission(none, new PoolReserve(wanted -> wanted, nanoClock), nanoClock);
+    }
+
+    synchronized Answer decide(ConsumerTurn turn) {
+        long now = clock.getAsLong();
+        CallSubject subject = turn.subject;
+        ConsumerState state = turn.consumer.state(subject.tenant());
+        CallHistory history = turn.consumer.find(subject.tenant());
+        if (subject.kind() == CallSubject.Kind.EVENT && state.parksEvents() && !turn.probesDirectly) {
+            return Answer.PARK;
+        }
+        if (turn.lastAttempt && turn.consumer.isUndecided(subject.tenant())) {
+            return Answer.YIELD;
+        }
+        if (subject.isRetry() && history != null) {
+            if (state == ConsumerState.OPEN && !history.breaker.mayProbe(subject.row(), now)) {
+                return Answer.CIRCUIT_OPEN;
+            }
+            if (now - history.retriesPausedUntil < 0) {
+                return Answer.YIELD;
+            }
+        }
+        return running.size() < limits.concurrency() ? Answer.BEGIN : besideOtherCalls(turn, now);
+    }
+
+    private Answer besideOtherCalls(ConsumerTurn turn, long now) {
+        List<ConsumerTurn> own = select(running, call -> call.consumer.equals(turn.consumer));
+        List<ConsumerTurn> alike = select(own, turn::isLike);
+        List<ConsumerTurn> young = select(own, call -> turn.hasTenantOf(call) && !call.isSlow(now));
+        boolean expectedSlow = alike.stream().anyMatch(call -> call.apart || call.isSlow(now));
+        if (own.size() >= limits.mostCalls() - (expectedSlow ? limits.concurrency() : 0)
+                || backsOff(turn, alike, now)) {
+            return refuse(turn, /* briefly= */ false);
+        }
+        if (young.size() >= limits.concurrency()) {
+            boolean behindRetries = young.stream().anyMatch(call -> call.apart && call.subject.isRetry());
+            return refuse(turn, turn.subject.isCopy() || !behindRetries);
+        }
+        Room room = needsPool(turn.consumer, now) && turn.subject.usesDefaultPool()
+                ? pool.room(!alike.isEmpty())
+                : Room.ENOUGH;
+        if (room == Room.NONE && pool.isShort() && own.stream().anyMatch(call -> call.isSlow(now))) {
+            turn.consumer.log.poolReserved(own.size());
+        }
+        return switch (room) {
+            case ENOUGH -> Answer.BEGIN;
+            case UNKNOWN -> Answer.UNKNOWN;
+            case NONE -> refuse(turn, !alike.isEmpty() && !expectedSlow);
+        };
+    }
+
+    /**
+     * Calls may never return, so the last threads are spent ever more slowly while nothing succeeds. First calls get half of the spare
+     * threads at the usual pace, since a few hanging events in a row are no outage.
+     */
+    private boolean backsOff(ConsumerTurn turn, List<ConsumerTurn> alike, long now) {
+        List<ConsumerTurn> unanswered = select(alike, call -> !call.precedesSuccess);
+        int beyond =
+                unanswered.size() - limits.concurrency() - (turn.subject.isRetry() ? 0 : limits.spareThreads() / 2);
+        double wait = limits.slowAfter().toNanos() * Math.pow(BACK_OFF_FACTOR, beyond);
+        return limits.parks() && beyond > 0 && unanswered.stream().anyMatch(call -> now - call.startedAt < wait);
+    }
+
+    /** Other consumers' slow calls count as its own until it has succeeded beside them, since it may hang for the same reason. */
+    private boolean needsPool(ConsumerIsolation consumer, long now) {
+        long slowAfter = limits.slowAfter().toNanos();
+        Predicate<ConsumerTurn> own = call -> call.consumer.equals(consumer);
+        Predicate<ConsumerTurn> doubtful =
+                call -> call.isSlow(now) && !consumer.hasSucceededSince(call.startedAt + slowAfter);
+        return running.stream().anyMatch(own)
+                && select(running, own.or(doubtful)).size() >= limits.concurrency();
+    }
+
+    /** Where an event waits. A brief wait is for a call that is not slow. */
+    private Answer refuse(ConsumerTurn turn, boolean briefly) {
+        CallSubject subject = turn.subject;
+        ConsumerState state = turn.consumer.state(subject.tenant());
+        CallHistory history = turn.consumer.find(subject.tenant());
+        if (subject.kind() == CallSubject.Kind.EVENT && limits.diverts() && state != ConsumerState.HEALTHY) {
+            boolean merelySlow = history != null && history.toleratedNanos > 0;
+            if (state.parksEvents() || !(briefly || merelySlow)) {
+                return Answer.PARK;
+            }
+        }
+        if (briefly && !(subject.hasTenant() && state.parksEvents())) {
+            return Answer.WAIT;
+        }
+        if (subject.isRetry()) {
+            return Answer.YIELD;
+        }
+        return subject.hasTenant() ? Answer.POSTPONE : Answer.WAIT;
+    }
+
+    /** If the answer is to begin, {@link #leave} must follow. Blocks while the pool is counted. */
+    Answer enter(ConsumerTurn turn) {
+        Answer answer = tryToEnter(turn);
+        if (answer != Answer.UNKNOWN) {
+            return answer;
+        }
+        pool.count();
+        return tryToEnter(turn);
+    }
+
+    private synchronized Answer tryToEnter(ConsumerTurn turn) {
+        CallSubject subject = turn.subject;
+        turn.probesDirectly |= !subject.isRetry() && turn.consumer.offer(subject);
+        Answer answer = decide(turn);
+        if (answer == Answer.BEGIN) {
+            turn.startedAt = clock.getAsLong();
+            if (running.size() >= limits.concurrency()) {
+                reserve(turn);
+            }
+            running.add(turn);
+            ConsumerState state = turn.consumer.state(subject.tenant());
+            if (subject.isRetry() && state == ConsumerState.OPEN) {
+                turn.consumer.touch(subject.tenant()).breaker.probe(subject.row(), turn.startedAt);
+            }
+        }
+        return answer;
+    }
+
+    /** Counts a call that is slow, or beyond the channel's concurrency, in the pool's reserve. */
+    synchronized void reserve(ConsumerTurn turn) {
+        if (!turn.inReserve && turn.subject.usesDefaultPool()) {
+            turn.inReserve = true;
+            pool.add();
+        }
+    }
+
+    synchronized void endBackOff(ConsumerTurn success) {
+        running.forEach(call -> call.precedesSuccess |= success.isLike(call));
+    }
+
+    synchronized void leave(ConsumerTurn turn) {
+        if (running.remove(turn) && turn.inReserve) {
+            pool.remove();
+        }
+    }
+
+    /** A call counts as never returning once it has ignored its interrupt, or has run for ten minutes. */
+    synchronized int stoppingCalls(ConsumerIsolation consumer) {
+        long now = clock.getAsLong();
+        int threads = limits.concurrency() + limits.spareThreads();
+        List<ConsumerTurn> lost =
+                select(running, call -> call.stuck || now - call.startedAt >= CallHistory.MEMORY_NANOS);
+        int own = select(lost, call -> call.consumer.equals(consumer)).size();
+        boolean onlyLost =
+                own == select(running, call -> call.consumer.equals(consumer)).size();
+        boolean noThread = own >= threads || select(lost, call -> !call.apart).size() >= threads;
+        return noThread || (onlyLost && needsPool(consumer, now) && pool.isShort()) ? own : 0;
+    }
+
+    private static List<ConsumerTurn> select(List<ConsumerTurn> calls, Predicate<ConsumerTurn> which) {
+        return calls.stream().filter(which).toList();
+    }
+}

@@ -1,0 +1,59 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** The jobs and threads of one {@link Scheduler}, and the lock that guards them. */
+final class ChannelJobs {
+
+    final ReentrantLock lock = new ReentrantLock();
+
+    /** Wakes a thread that runs jobs. */
+    final Condition work = lock.newCondition();
+
+    /** Wakes the supervisor. */
+    final Condition watch = lock.newCondition();
+
+    final Lanes lanes = new Lanes(job -> {
+        job.source.ready(job);
+        work.signal();
+    });
+    final Set<Run> runs = new HashSet<>();
+    final CallThreads threads;
+    final LongSupplier clock;
+
+    /** Has the supervisor tell the sources, at first of the threads that it starts. */
+    boolean capacityGrew = true;
+
+    boolean stopped;
+    volatile boolean closed;
+
+    ChannelJobs(CallThreads threads, LongSupplier nanoClock) {
+        this.threads = threads;
+        this.clock = nanoClock;
+    }
+
+    long now() {
+        return clock.getAsLong();
+    }
+
+    <T> T read(Supplier<T> query) {
+        lock.lock();
+        try {
+            return query.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void locked(Runnable action) {
+        read(() -> {
+            action.run();
+            return true;
+        });
+    }
+}

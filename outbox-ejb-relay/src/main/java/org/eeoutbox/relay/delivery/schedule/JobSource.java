@@ -1,0 +1,91 @@
+package org.eeoutbox.relay.delivery.schedule;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** A submitter of jobs. Each may keep all threads busy, and they take turns. */
+public final class JobSource {
+
+    private final ChannelJobs jobs;
+    private final Batcher batching;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /** The number of its jobs that are ready, deferred, or running and not slow. */
+    final AtomicInteger load = new AtomicInteger();
+
+    private final AtomicInteger deferred = new AtomicInteger();
+
+    JobSource(ChannelJobs jobs, Batcher batching) {
+        this.jobs = jobs;
+        this.batching = batching;
+    }
+
+    /** Adds a job behind the others of its lane. */
+    public Job submit(Object lane, Job.Task task) {
+        Job job = new Job(this, lane, task);
+        jobs.locked(() -> jobs.lanes.add(job));
+        return job;
+    }
+
+    /** Ends the wait of some of its jobs, for their delay or for the gate. The predicate runs under the lock. */
+    public void retryNow(Predicate<Job.Task> which) {
+        Predicate<Job> own = job -> job.source.equals(this) && which.test(job.task);
+        jobs.locked(() -> {
+            jobs.lanes.advance(own);
+            jobs.lanes.releaseHeld(own);
+        });
+    }
+
+    /** Has the gate asked again about some jobs that it has refused, also those of other sources. */
+    public void askGateAgain(Predicate<Job.Task> which) {
+        jobs.locked(() -> jobs.lanes.releaseHeld(job -> which.test(job.task)));
+    }
+
+    /** Whether a lane has jobs. */
+    public boolean isBusy(Object lane) {
+        return jobs.read(() -> jobs.lanes.has(lane));
+    }
+
+    /** Whether some of its jobs wait until their consumer can take a call. */
+    public boolean hasDeferredJobs() {
+        return deferred.get() > 0;
+    }
+
+    /** How many more of its jobs could start now. */
+    public int capacity() {
+        // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
+        int busy = load.get();
+        return jobs.threads.usable() * batching.size() - busy;
+    }
+
+    /** The listener is run without the lock whenever the capacity may have grown. */
+    public void onCapacity(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    public void remove(Runnable listener) {
+        listeners.remove(listener);
+    }
+
+    void announceCapacity() {
+        listeners.forEach(Runnable::run);
+    }
+
+    void defer(Job job, BooleanSupplier until) {
+        job.deferredUntil = until;
+        load.incrementAndGet();
+        deferred.incrementAndGet();
+    }
+
+    void ready(Job job) {
+        if (job.deferredUntil == null) {
+            load.incrementAndGet();
+        } else {
+            job.deferredUntil = null;
+            deferred.decrementAndGet();
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package org.eeoutbox.relay.delivery.isolation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.EVENT;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.NEW_COPY;
+import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.RETRY;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.IsolationSettings;
+import org.eeoutbox.relay.delivery.isolation.CallAdmission.Answer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Calls that never return, on a channel with a concurrency of two, and four spare threads. */
+class CallAdmissionTest {
+
+    private static final Duration SLOW_AFTER = Duration.ofSeconds(5);
+
+    private final List<ConsumerTurn> running = new ArrayList<>();
+    private long now;
+    private int size = 100;
+    private ConsumerIsolation billing;
+    private ConsumerIsolation shipping;
+
+    private void channel(boolean parks) {
+        PoolReserve pool = new PoolReserve(wanted -> Math.max(0, Math.min(wanted, size - running.size())), () -> now);
+        var admission = new CallAdmission(new CallLimits(2, 4, SLOW_AFTER, parks, parks), pool, () -> now);
+        var log = new IsolationLog("orders", "billing", new LogLimiter(() -> now));
+        billing = new ConsumerIsolation(admission, IsolationSettings.NONE, log);
+        shipping = new ConsumerIsolation(admission, IsolationSettings.NONE, log);
+    }
+
+    private static ConsumerTurn turn(ConsumerIsolation consumer, CallSubject.Kind kind, String tenant) {
+        return new ConsumerTurn(
+                consumer, new CallSubject(kind, tenant, !tenant.equals("own pool"), "row", Object::new));
+    }
+
+    private Answer ask(CallSubject.Kind kind, String tenant) {
+        ConsumerTurn turn = turn(billing, kind, tenant);
+        Answer answer = billing.admission.enter(turn);
+        turn.leave();
+        return answer;
+    }
+
+    /** Begins every call that is admitted in so many seconds, and returns when each began. */
+    private List<Integer> fill(ConsumerIsolation consumer, CallSubject.Kind kind, String tenant, int seconds) {
+        List<Integer> begun = new ArrayList<>();
+        for (int second = 0; second < seconds; second++) {
+            for (var next = turn(consumer, kind, tenant);
+                    running.size() < 50 && next.enter(false) == null;
+                    next = turn(consumer, kind, tenant)) {
+                running.add(next);
+                next.runsApart(0);
+                begun.add(second);
+            }
+            now += Duration.ofSeconds(1).toNanos();
+            running.forEach(call -> call.runsApart(now - call.startedAt));
+        }
+        return begun;
+    }
+
+    private void succeed() {
+        ConsumerTurn last = running.remove(running.size() - 1);
+        last.called(now - last.startedAt, false);
+        last.succeeded();
+        last.leave();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "true | NEW_COPY | [0, 0, 5, 5, 10, 25]",
+                "true | RETRY | [0, 0, 5, 20, 65, 200]",
+                "false | EVENT | [0, 0, 5, 5, 10, 10]"
+            })
+    void withParkingTheLastThreadsAreSpentSlowly(boolean parks, CallSubject.Kind kind, String seconds) {
+        channel(parks);
+
+        assertThat(fill(billing, kind, "", 500)).hasToString(seconds);
+        assertThat(fill(shipping, EVENT, "", 1)).hasSize(2);
+    }
+
+    @Test
+    void aSuccessEndsTheBackOff() {
+        channel(true);
+        fill(billing, RETRY, "", 30);
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.YIELD);
+
+        succeed();
+
+        assertThat(fill(billing, RETRY, "", 6)).containsExactly(0, 0, 5);
+    }
+
+    @Test
+    void slowRetriesLeaveRoomForNewEventsAndForOtherTenants() {
+        channel(true);
+        fill(billing, RETRY, "a", 300);
+
+        assertThat(ask(EVENT, "a")).isEqualTo(Answer.BEGIN);
+        assertThat(fill(billing, EVENT, "b", 1)).hasSize(2);
+        assertThat(ask(EVENT, "a")).isEqualTo(Answer.PARK);
+        assertThat(ask(NEW_COPY, "a")).isEqualTo(Answer.POSTPONE);
+        assertThat(ask(NEW_COPY, "")).isEqualTo(Answer.WAIT);
+    }
+
+    @Test
+    void aConsumerWhoseSlowCallsSucceedKeepsItsBacklogAtTheSource() {
+        channel(true);
+        fill(billing, NEW_COPY, "", 100);
+        succeed();
+        fill(billing, EVENT, "", 1);
+
+        assertThat(ask(EVENT, "")).isEqualTo(Answer.WAIT);
+    }
+
+    @Test
+    void inAFullPoolAnotherConsumerGetsOneCallAndAfterASuccessItsConcurrency() {
+        size = 3;
+        channel(false);
+        assertThat(fill(billing, EVENT, "", 30)).hasSize(2);
+
+        assertThat(fill(shipping, EVENT, "", 1)).hasSize(1);
+        succeed();
+        assertThat(fill(shipping, EVENT, "", 1)).hasSize(2);
+    }
+
+    @Test
+    void anotherTenantMayUseHalfOfTheReserveAndAnotherStoreNeedsNone() {
+        size = 5;
+        channel(false);
+
+        assertThat(fill(billing, EVENT, "a", 30)).hasSize(3);
+        assertThat(fill(billing, EVENT, "b", 30)).hasSize(1);
+        assertThat(fill(billing, EVENT, "c", 30)).isEmpty();
+        assertThat(ask(EVENT, "own pool")).isEqualTo(Answer.BEGIN);
+    }
+
+    @Test
+    void aCallThatEndsReturnsItsConnectionOnce() {
+        size = 5;
+        channel(false);
+        fill(billing, EVENT, "", 30);
+        ConsumerTurn ended = running.remove(0);
+        ended.leave();
+        ended.leave();
+
+        assertThat(fill(billing, EVENT, "", 1)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 6", "5, 3"})
+    void callsThatHoldAllThreadsOrConnectionsAreReportedOnceTheyAreStuck(int poolSize, int calls) {
+        size = poolSize;
+        channel(true);
+        fill(billing, NEW_COPY, "", 100);
+        running.subList(1, calls).forEach(ConsumerTurn::stuck);
+        assertThat(billing.stoppingCalls()).isZero();
+
+        running.get(0).stuck();
+
+        assertThat(billing.stoppingCalls()).isEqualTo(calls);
+        assertThat(shipping.stoppingCalls()).isZero();
+    }
+}

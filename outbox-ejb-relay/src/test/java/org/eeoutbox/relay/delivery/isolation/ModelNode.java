@@ -1,0 +1,231 @@
+package org.eeoutbox.relay.delivery.isolation;
+
+import static org.eeoutbox.relay.delivery.isolation.Traffic.NEVER;
+import static org.eeoutbox.relay.delivery.isolation.Traffic.SLOW_AFTER;
+import static org.eeoutbox.relay.delivery.isolation.Traffic.SPARE_THREADS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.IsolationSettings;
+import org.eeoutbox.relay.consumer.RetryPolicy;
+import org.eeoutbox.relay.delivery.isolation.Traffic.Arrival;
+import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
+import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.Rules;
+import org.eeoutbox.relay.delivery.rules.Source;
+import org.eeoutbox.relay.engine.RelayConfig;
+
+/**
+ * Takes one consumer through some {@link Traffic}, on one thread and with its own clock. The product decides whether a call begins and
+ * what follows from it. Only the queues and threads are modelled, and {@link Promises} judges the calls.
+ */
+final class ModelNode {
+
+    private static final long MILLI = 1_000_000;
+    private static final long POLL = 1_000;
+    private static final Throwable CAUSE = new IOException();
+
+    static final class Event {
+        final Arrival arrival;
+        CallSubject.Kind kind = CallSubject.Kind.EVENT;
+        int calls;
+        int attempts;
+        long dueAt;
+
+        Event(Arrival arrival) {
+            this.arrival = arrival;
+        }
+    }
+
+    static final class ModelCall {
+        Event event;
+        Entry entry;
+        ConsumerTurn turn;
+        Reply reply;
+        long since;
+        long until;
+        boolean retry;
+        boolean apart;
+        boolean stuck;
+    }
+
+    /** For each event that has succeeded in its first call, how long it has waited for that. */
+    final List<Long> waits = new ArrayList<>();
+
+    final List<ModelCall> running = new ArrayList<>();
+    private final Traffic traffic;
+    private final ConsumerIsolation consumer;
+    private final Promises promises;
+    private final Deque<Arrival> arrivals;
+    private final Deque<Event> events = new ArrayDeque<>();
+    private final Deque<Event> copies = new ArrayDeque<>();
+    private final Deque<Event> retries = new ArrayDeque<>();
+    private final Queue<Event> delayed = new PriorityQueue<>(Comparator.comparingLong(event -> event.dueAt));
+
+    /** They take turns, as the scheduler's sources and the relay's sends do. */
+    private final List<Deque<Event>> queues = new ArrayList<>(List.of(events, copies, retries));
+
+    private long now;
+
+    ModelNode(Traffic traffic) {
+        this.traffic = traffic;
+        this.arrivals = new ArrayDeque<>(traffic.arrivals());
+        var limits = new CallLimits(
+                traffic.concurrency(), SPARE_THREADS, Duration.ofMillis(SLOW_AFTER), true, traffic.diverts());
+        var admission = new CallAdmission(limits, new PoolReserve(wanted -> wanted, this::nanos), this::nanos);
+        consumer = new ConsumerIsolation(
+                admission,
+                new IsolationSettings(Optional.empty(), traffic.breaker()),
+                new IsolationLog("orders", "billing", new LogLimiter(this::nanos)));
+        promises = new Promises(traffic, running);
+    }
+
+    private long nanos() {
+        return now * MILLI;
+    }
+
+    /** Runs until ten minutes after the last event. Throws an {@link AssertionError} if a promise is broken. */
+    ModelNode run() {
+        for (long end = arrivals.getLast().at() + 600_000; now < end; now = nextChange()) {
+            List.copyOf(running).forEach(this::watch);
+            while (!arrivals.isEmpty() && arrivals.peek().at() <= now) {
+                events.add(new Event(arrivals.remove()));
+            }
+            while (!delayed.isEmpty() && delayed.peek().dueAt <= now) {
+                retries.add(delayed.remove());
+            }
+            int next = 0;
+            while (next < queues.size() && hasThread()) {
+                if (offer(queues.get(next))) {
+                    queues.add(queues.remove(next));
+                    next = 0;
+                } else {
+                    next++;
+                }
+            }
+            promises.waiting(!events.isEmpty() || !copies.isEmpty(), !retries.isEmpty(), consumer::stoppingCalls, now);
+        }
+        return this;
+    }
+
+    private long nextChange() {
+        long next = events.isEmpty() && copies.isEmpty() && retries.isEmpty() ? NEVER : now + POLL;
+        for (ModelCall call : running) {
+            next = Math.min(next, call.until);
+            next = Math.min(
+                    next, now - call.since < SLOW_AFTER ? Math.min(now + POLL, call.since + SLOW_AFTER) : NEVER);
+        }
+        next = Math.min(next, arrivals.isEmpty() ? NEVER : arrivals.peek().at());
+        return Math.min(next, delayed.isEmpty() ? NEVER : delayed.peek().dueAt);
+    }
+
+    private boolean hasThread() {
+        int shared = 0;
+        int young = 0;
+        for (ModelCall call : running) {
+            shared += call.apart ? 0 : 1;
+            young += call.apart || now - call.since >= SLOW_AFTER ? 0 : 1;
+        }
+        return young < traffic.concurrency() && shared < traffic.concurrency() + SPARE_THREADS;
+    }
+
+    /** Returns whether the queue's first event has left it. A retry that is refused goes to the end. */
+    private boolean offer(Deque<Event> queue) {
+        Event event = queue.poll();
+        if (event == null) {
+            return false;
+        }
+        ModelCall call = new ModelCall();
+        call.event = event;
+        call.retry = event.kind == CallSubject.Kind.RETRY;
+        call.turn = new ConsumerTurn(consumer, new CallSubject(event.kind, "", true, event, () -> event));
+        if (call.retry && call.turn.isHeldBack()) {
+            queue.add(event);
+            return false;
+        }
+        call.entry = entry(event);
+        CallVerdict refusal = call.turn.enter(
+                call.entry.next(Optional.empty(), call.turn.isFree()).last());
+        if (refusal == null) {
+            begin(call);
+        } else if (refusal == CallVerdict.NotCalled.DEFERRED) {
+            queue.addFirst(event);
+            return false;
+        } else {
+            settle(event, call.entry.after(refusal));
+        }
+        return true;
+    }
+
+    private Entry entry(Event event) {
+        var retry = new RelayConfig.Retry(traffic.attempts(), Duration.ofSeconds(1), Duration.ofMinutes(5));
+        Source source = event.kind == CallSubject.Kind.EVENT ? Source.LOCAL : Source.PARKED_COPY;
+        return new Entry(
+                "billing",
+                new Rules(source, OnFailure.PARK, RetryPolicy.of(retry), () -> 0.5),
+                event.attempts,
+                this::nanos);
+    }
+
+    private void begin(ModelCall call) {
+        call.reply = traffic.reply(call.event.arrival, call.event.calls++, now);
+        call.since = now;
+        call.until = now + Math.min(call.reply.millis, traffic.timeout());
+        call.apart = call.turn.runsApart(0);
+        running.add(call);
+        promises.began(call, now);
+    }
+
+    /** Does what the watchdog does, and ends the call when that is due. The event of a stuck call gets no other. */
+    private void watch(ModelCall call) {
+        call.apart = call.apart || call.turn.runsApart((now - call.since) * MILLI);
+        if (now < call.until) {
+            return;
+        }
+        if (call.reply == Reply.STICKS) {
+            call.stuck = true;
+            call.until = NEVER;
+            call.turn.stuck();
+            return;
+        }
+        call.turn.called((now - call.since) * MILLI, false);
+        if (call.reply.succeeds()) {
+            call.turn.succeeded();
+            if (call.event.calls == 1) {
+                waits.add(call.since - call.event.arrival.at());
+            }
+        } else {
+            var failure = new CallVerdict.Failure(CallVerdict.Kind.FAILED, "billing", CAUSE);
+            settle(call.event, call.entry.after(call.turn.failed(failure, call.entry)));
+        }
+        call.turn.leave();
+        running.remove(call);
+        promises.ended(call, now);
+    }
+
+    private void settle(Event event, Action action) {
+        event.attempts = action.attempts();
+        if (action.is(Action.Type.PARK)) {
+            event.kind = event.calls == 0 ? CallSubject.Kind.DIVERTED_COPY : CallSubject.Kind.NEW_COPY;
+            copies.add(event);
+        } else if (action.is(Action.Type.QUARANTINE)) {
+            promises.quarantined(event, now);
+        } else {
+            event.kind = CallSubject.Kind.RETRY;
+            event.dueAt = now + action.delay().toMillis();
+            delayed.add(event);
+        }
+    }
+}

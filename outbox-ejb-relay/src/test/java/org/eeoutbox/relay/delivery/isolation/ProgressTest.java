@@ -1,0 +1,97 @@
+package org.eeoutbox.relay.delivery.isolation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.eeoutbox.relay.delivery.isolation.Traffic.NEVER;
+
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that sound events get through. {@code -Dprogress.seeds=N} runs more seeds, and {@code -Dprogress.first=N} begins with another. */
+class ProgressTest {
+
+    private final Logger log = Logger.getLogger("org.eeoutbox");
+    private final Level level = log.getLevel();
+
+    @BeforeEach
+    void silence() {
+        log.setLevel(Level.OFF);
+    }
+
+    @AfterEach
+    void restore() {
+        log.setLevel(level);
+    }
+
+    @Test
+    void seededHoursKeepThePromises() {
+        long first = Long.getLong("progress.first", 0);
+        for (long seed = first; seed < first + Long.getLong("progress.seeds", 1_000); seed++) {
+            assertThatCode(new ModelNode(Traffic.of(seed))::run)
+                    .as("seed %d", seed)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aSeedReplaysExactly() {
+        assertThat(waits(Traffic.of(7))).isNotEmpty().isEqualTo(waits(Traffic.of(7)));
+    }
+
+    private static List<Long> waits(Traffic traffic) {
+        return new ModelNode(traffic).run().waits;
+    }
+
+    @Test
+    void threeCallsHangAndAnotherFailsOnce() {
+        Traffic traffic = Traffic.with(false, NEVER)
+                .add(0, 3, Reply.HANGS, false)
+                .add(20_000, 1, Reply.FAILS_SLOWLY, true)
+                .add(25_000, 110, Reply.SUCCEEDS, false);
+
+        assertThat(waits(traffic)).hasSize(110).containsOnly(0L);
+    }
+
+    @Test
+    void aWorkingServiceRejectsAnImport() {
+        Traffic traffic =
+                Traffic.with(true, 60_000).add(0, 100, Reply.FAILS, false).add(50_000, 140, Reply.SUCCEEDS, false);
+
+        assertThat(waits(traffic)).hasSize(140).allMatch(wait -> wait < 100);
+    }
+
+    @Test
+    void callsStickFor65Seconds() {
+        Traffic traffic = Traffic.with(true, 60_000).add(0, 170, Reply.SUCCEEDS, false);
+        traffic.outages().add(new Traffic.Outage(0, 65_000, Reply.STICKS));
+
+        ModelNode node = new ModelNode(traffic).run();
+
+        assertThat(node.running).hasSize(8);
+        assertThat(node.waits).hasSize(162).allMatch(wait -> wait <= 75_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 10000", "6, 15000"})
+    void severalEventsHangInARow(int hanging, long longestWait) {
+        Traffic traffic =
+                Traffic.with(false, 60_000).add(0, hanging, Reply.HANGS, false).add(3_000, 600, Reply.SUCCEEDS, false);
+
+        assertThat(waits(traffic)).hasSize(600).allMatch(wait -> wait <= longestWait);
+    }
+
+    @Test
+    void slowCallsThatSucceedKeepTheirRate() {
+        Traffic traffic = Traffic.with(true, 60_000).add(0, 100, Reply.SUCCEEDS_SLOWLY, false);
+
+        // Two calls begin every five seconds.
+        assertThat(waits(traffic)).hasSize(100).allMatch(wait -> wait <= 250_000);
+    }
+}
