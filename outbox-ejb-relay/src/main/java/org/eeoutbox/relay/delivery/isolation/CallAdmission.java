@@ -200,6 +200,8 @@ public final class CallAdmission {
     }
 
     private static List<ConsumerTurn> select(List<ConsumerTurn> calls, Predicate<ConsumerTurn> which) {
-        return calls.stream().filter(which).toList();
+        List<ConsumerTurn> selected = new ArrayList<>(calls);
+        selected.removeIf(which.negate());
+        return selected;
     }
 }

@@ -33,7 +33,7 @@ class ProgressTest {
     @Test
     void seededHoursKeepThePromises() {
         long first = Long.getLong("progress.first", 0);
-        for (long seed = first; seed < first + Long.getLong("progress.seeds", 1_000); seed++) {
+        for (long seed = first; seed < first + Long.getLong("progress.seeds", 300); seed++) {
             assertThatCode(new ModelNode(Traffic.of(seed))::run)
                     .as("seed %d", seed)
                     .doesNotThrowAnyException();

@@ -26,6 +26,7 @@ final class Promises {
     private long retriesWaitSince = NEVER;
     private long retriedInOutageAt = -NEVER;
     private long outageSince = NEVER;
+    private long endedAt;
 
     Promises(Traffic traffic, List<ModelCall> running) {
         this.traffic = traffic;
@@ -51,6 +52,10 @@ final class Promises {
     }
 
     void ended(ModelCall call, long now) {
+        if (outageSince == NEVER && now - endedAt >= 600_000) {
+            failed.clear(); // A node forgets a consumer that has been idle for ten minutes.
+        }
+        endedAt = now;
         if (call.reply.succeeds()) {
             firstCallSucceededAt = call.retry ? firstCallSucceededAt : now;
             failed.clear();

@@ -208,6 +208,7 @@ class DiversionTest extends SickConsumerCase {
         nodes.advance(Duration.ofMinutes(5));
         eventually().untilAsserted(() -> assertThat(billed()).containsExactlyInAnyOrderElementsOf(events(MANY, 1)));
         recover();
+        passTimeUntil(Duration.ofSeconds(10), () -> billed().size() == poison.size() + MANY.size());
         assertDrained(Stream.concat(poison.stream(), MANY.stream()).toList(), 1);
     }
 

@@ -6,6 +6,7 @@ import static org.eeoutbox.tests.delivery.Nodes.eventually;
 import static org.eeoutbox.tests.delivery.SickConsumers.CALLS;
 import static org.eeoutbox.tests.delivery.SickConsumers.RUNNING;
 import static org.eeoutbox.tests.delivery.SickConsumers.billed;
+import static org.eeoutbox.tests.delivery.SickConsumers.log;
 import static org.eeoutbox.tests.delivery.SickConsumers.shipped;
 
 import java.time.Duration;
