@@ -1,4 +1,4 @@
-/** Remembers how each consumer's calls have been going, and from that diverts its events or opens its circuit breaker. */
+/** Decides whether a consumer's call may begin, by how its calls have been going and by the room in the pool. */
 @NullMarked
 package org.eeoutbox.relay.delivery.isolation;
 
