@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -164,14 +165,17 @@ public interface ConsumerSupport {
     boolean isDatabaseAvailable();
 
     /**
-     * Takes a connection from the pool that the default store's consumers use, and sends no statement. Blocks while that pool is
-     * exhausted.
+     * Takes a connection from the pool that the default store's consumers use. Behind PgBouncer, that includes a server
+     * connection. Blocks while either pool is exhausted.
      *
+     * @param stillWanted asked once the application's pool has supplied the connection, and may block; if false, no statement is sent
      * @param action runs while the connection is taken
      * @throws org.eeoutbox.OutboxStoreException if the pool supplies none
      */
-    default void holdConnection(Runnable action) {
-        action.run();
+    default void holdConnection(BooleanSupplier stillWanted, Runnable action) {
+        if (stillWanted.getAsBoolean()) {
+            action.run();
+        }
     }
 
     /**

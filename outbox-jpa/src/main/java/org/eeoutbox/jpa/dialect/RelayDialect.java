@@ -51,6 +51,11 @@ public interface RelayDialect {
         return sql.connection().isReadOnly();
     }
 
+    /** Runs an action while a pooler in front of the database cannot lend this connection's session to another client. */
+    default void holdServerConnection(Connection connection, Runnable action) throws SQLException {
+        action.run();
+    }
+
     /** Applies a claim's settings to a transaction that settles without a claim. */
     default void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {}
 

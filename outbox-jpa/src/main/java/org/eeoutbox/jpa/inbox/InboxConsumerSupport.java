@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
@@ -173,8 +174,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public void holdConnection(Runnable action) {
-        stores.holdDefaultConnection(action);
+    public void holdConnection(BooleanSupplier stillWanted, Runnable action) {
+        stores.holdDefaultConnection(stillWanted, action);
     }
 
     @Override

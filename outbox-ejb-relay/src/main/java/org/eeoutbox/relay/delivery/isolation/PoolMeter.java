@@ -2,115 +2,117 @@ package org.eeoutbox.relay.delivery.isolation;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
- * Counts the free connections of a pool by taking them for a moment, since Jakarta EE has no way to ask. It sends no statement.
+ * Counts the free connections of a pool by taking them for a moment, since Jakarta EE has no way to ask. A count is a lower bound.
  * Used by one thread at a time.
+ *
+ * <p>It first takes them from the application's pool. If there are too few, that pool is now empty, and gets them back unused.
+ * Otherwise each goes on to take a server connection, of which PgBouncer may have fewer.
  *
  * <p>Each connection has a thread of its own. A request to an empty pool blocks, and the connections that were found must not stay
  * taken meanwhile. Open Liberty also gets them back only when their thread ends.
  */
 public final class PoolMeter {
 
-    /** If no connection comes for so long, the pool counts as empty. The application may be waiting meanwhile. */
-    private static final long GAP_MILLIS = 50;
+    /** The wait for a further connection while the pool may be empty, and may soon refuse the application's requests. */
+    private static final long GAP_MILLIS = 3;
 
-    private static final long THREAD_START_MILLIS = 5_000;
+    /** The wait for the first connection, or for the database. PgBouncer queues requests meanwhile, and refuses none. */
+    private static final long TIMEOUT_MILLIS = 100;
 
-    /** One count. No thread asks before all have started, so that a busy machine does not keep connections taken for longer. */
+    /** Requests must not pile up at an empty pool, but one count that hangs on dead sockets must not prevent all later ones. */
+    private static final int MAX_UNFINISHED = PoolReserve.MAX_RESERVE + 1;
+
+    /** One count. No thread asks before all have been started, so that starting them does not keep connections taken. */
     private static final class Requests {
-        final CountDownLatch started;
-        final CountDownLatch ended;
-        final CountDownLatch release = new CountDownLatch(1);
+        final CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        final CompletableFuture<Boolean> allTaken = new CompletableFuture<>();
+        final CompletableFuture<Boolean> over = new CompletableFuture<>();
+        final Semaphore taken = new Semaphore(0);
+        final Semaphore held = new Semaphore(0);
 
-        /** For each request, whether it has got a connection. */
-        final BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
+        /** Those that the application's pool keeps waiting or has refused. */
+        final AtomicInteger unserved = new AtomicInteger();
 
-        Requests(int wanted) {
-            started = new CountDownLatch(wanted);
-            ended = new CountDownLatch(wanted);
+        boolean served() {
+            unserved.decrementAndGet();
+            taken.release();
+            return allTaken.join();
         }
     }
 
-    private final Consumer<Runnable> pool;
+    private final BiConsumer<BooleanSupplier, Runnable> pool;
     private final ThreadFactory threads;
-    private Requests last = new Requests(0);
+    private final AtomicInteger unfinished = new AtomicInteger();
 
-    /** The pool runs an action while it holds a connection, and throws if it gets none. */
-    public PoolMeter(Consumer<Runnable> pool, ThreadFactory threads) {
+    /** The pool behaves as {@link org.eeoutbox.internal.consumer.ConsumerSupport#holdConnection}. */
+    public PoolMeter(BiConsumer<BooleanSupplier, Runnable> pool, ThreadFactory threads) {
         this.pool = pool;
         this.threads = threads;
     }
 
-    /** How many of the wanted connections are free. A database that refuses them all has no pool to protect, so all count then. */
+    /** How many of the wanted connections it could hold at once. */
     int count(int wanted) {
+        if (unfinished.get() > MAX_UNFINISHED) {
+            return 0;
+        }
+        Requests requests = new Requests();
         try {
-            // Requests of the last count may still be waiting for the pool.
-            if (!last.ended.await(GAP_MILLIS, MILLISECONDS)) {
-                return 0;
+            for (int i = 0; i < wanted; i++) {
+                threads.newThread(() -> hold(requests)).start();
+                unfinished.incrementAndGet();
             }
-            last = start(wanted);
-            return last.started.await(THREAD_START_MILLIS, MILLISECONDS) ? answers(last, wanted) : 0;
+            requests.begun.complete(true);
+            int taken = await(requests, requests.taken, wanted);
+            requests.allTaken.complete(taken == wanted);
+            return taken < wanted ? taken : await(requests, requests.held, wanted);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 0;
+        } catch (RuntimeException | OutOfMemoryError noThread) {
+            return 0;
         } finally {
-            last.release.countDown();
+            requests.over.complete(true);
+            requests.allTaken.complete(false);
+            requests.begun.complete(false);
         }
-    }
-
-    private Requests start(int wanted) {
-        Requests requests = new Requests(wanted);
-        for (int i = 0; i < wanted; i++) {
-            try {
-                threads.newThread(() -> hold(requests)).start();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                requests.started.countDown();
-                requests.answers.add(false);
-                requests.ended.countDown();
-            }
-        }
-        return requests;
     }
 
     private void hold(Requests requests) {
         try {
-            requests.started.countDown();
-            await(requests.started);
-            pool.accept(() -> {
-                requests.answers.add(true);
-                await(requests.release);
-            });
-        } catch (RuntimeException | LinkageError e) {
-            requests.answers.add(false);
-        } finally {
-            requests.ended.countDown();
-        }
-    }
-
-    /** A stopping server may never run one of the threads, so the others do not wait for ever. */
-    private static void await(CountDownLatch latch) {
-        try {
-            var unused = latch.await(THREAD_START_MILLIS, MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static int answers(Requests requests, int wanted) throws InterruptedException {
-        int got = 0;
-        for (int i = 0; i < wanted; i++) {
-            Boolean connected = requests.answers.poll(GAP_MILLIS, MILLISECONDS);
-            if (connected == null) {
-                return got;
+            if (requests.begun.join()) {
+                requests.unserved.incrementAndGet();
+                pool.accept(requests::served, () -> {
+                    requests.held.release();
+                    requests.over.join();
+                });
             }
-            got += connected ? 1 : 0;
+        } catch (RuntimeException | LinkageError e) {
+            // A connection that is refused or broken is not free.
+        } finally {
+            unfinished.decrementAndGet();
         }
-        return got == 0 ? wanted : got;
+    }
+
+    private static int await(Requests requests, Semaphore answers, int wanted) throws InterruptedException {
+        int found = 0;
+        long waited = 0;
+        while (found < wanted && waited < TIMEOUT_MILLIS) {
+            if (answers.tryAcquire(GAP_MILLIS, MILLISECONDS)) {
+                found++;
+            } else if (found > 0 && requests.unserved.get() > 0) {
+                break;
+            } else {
+                waited += GAP_MILLIS;
+            }
+        }
+        return found;
     }
 }

@@ -21,23 +21,36 @@ public final class PoolReserve {
         NONE
     }
 
-    private static final int MAX_RESERVE = 12;
+    static final int MAX_RESERVE = 12;
     private static final long VALID_NANOS = Duration.ofSeconds(10).toNanos();
 
-    // A count that finds too few has emptied the pool for a moment, so it is repeated ever more rarely. The first
-    // repetition comes soon, since the pool may only have been opening connections.
-    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(250).toNanos();
+    // A count that finds too few is repeated soon, since the pool may only have been opening connections. It may also
+    // have emptied the pool for a moment, so the pause grows while the results do not improve.
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final int MISSES_OF_A_SHORTAGE = 5;
 
     /**
      * The result of a count.
      *
      * @param available the free connections, and those of the slow calls
-     * @param exact false if it has found all that it has asked for, so that there may be more
+     * @param best the most that were available since the counts began to find too few
+     * @param misses the counts in a row that have found too few, beginning with the best
      */
-    private record Count(int available, boolean exact, long at, long validNanos) {}
+    private record Count(int available, int best, int misses, long at, long validNanos) {
 
-    private static final Count NO_COUNT = new Count(0, false, 0, 0);
+        Count next(int found, boolean enough, long now) {
+            if (enough) {
+                return new Count(found, found, 0, now, VALID_NANOS);
+            }
+            if (misses == 0 || found > best) {
+                return new Count(found, found, 1, now, MIN_PAUSE_NANOS);
+            }
+            return new Count(found, best, misses + 1, now, Math.min(MAX_PAUSE_NANOS, validNanos * 3));
+        }
+    }
+
+    private static final Count NO_COUNT = new Count(0, 0, 0, 0, 0);
 
     private final IntUnaryOperator meter;
     private final LongSupplier clock;
@@ -74,12 +87,12 @@ public final class PoolReserve {
         if (last.available() - calls > (expectedSlow ? reserve() : reserve() / 2)) {
             return Room.ENOUGH;
         }
-        return last.exact() ? Room.NONE : Room.UNKNOWN;
+        return last.misses() > 0 ? Room.NONE : Room.UNKNOWN;
     }
 
     /** Whether the counts keep finding too few connections for a further slow call. Does not block. */
     synchronized boolean isShort() {
-        return last.exact() && last.available() - calls <= reserve();
+        return last.misses() >= MISSES_OF_A_SHORTAGE && last.available() - calls <= reserve();
     }
 
     private int reserve() {
@@ -100,16 +113,8 @@ public final class PoolReserve {
             }
             int free = meter.applyAsInt(wanted);
             synchronized (this) {
-                int available = Math.min(before, calls) + free;
-                last = new Count(available, free < wanted, clock.getAsLong(), validity(free < wanted));
+                last = last.next(Math.min(before, calls) + free, free >= wanted, clock.getAsLong());
             }
         }
-    }
-
-    private long validity(boolean exact) {
-        if (!exact) {
-            return VALID_NANOS;
-        }
-        return last.exact() ? Math.min(MAX_PAUSE_NANOS, last.validNanos() * 4) : MIN_PAUSE_NANOS;
     }
 }

@@ -16,10 +16,14 @@ class PoolMeterTest {
 
     private final Semaphore pool = new Semaphore(0);
     private final AtomicInteger threads = new AtomicInteger();
+    private final AtomicInteger used = new AtomicInteger();
     private final PoolMeter meter = new PoolMeter(
-            action -> {
+            (stillWanted, action) -> {
                 pool.acquireUninterruptibly();
-                action.run();
+                if (stillWanted.getAsBoolean()) {
+                    used.incrementAndGet();
+                    action.run();
+                }
                 pool.release();
             },
             task -> {
@@ -46,24 +50,74 @@ class PoolMeterTest {
 
     @Test
     void requestsDoNotPileUpAtAnEmptyPool() {
-        assertThat(meter.count(4)).isZero();
-        assertThat(meter.count(4)).isZero();
-        assertThat(threads).hasValue(4);
+        for (int count = 0; count < 4; count++) {
+            assertThat(meter.count(13)).isZero();
+        }
+        assertThat(threads).hasValue(26);
+        eventually().until(() -> pool.getQueueLength() == 26);
 
         pool.release(4);
 
+        eventually().until(() -> !pool.hasQueuedThreads() && pool.availablePermits() == 4);
+        assertThat(used).as("statements after their count was over").hasValue(0);
         eventually().until(() -> meter.count(4) == 4);
+    }
+
+    @Test
+    void aCountThatHangsOnDeadSocketsDoesNotPreventLaterOnes() {
+        Semaphore sockets = new Semaphore(0);
+        PoolMeter afterFailover = new PoolMeter(
+                (stillWanted, action) -> {
+                    if (used.incrementAndGet() <= 13) {
+                        sockets.acquireUninterruptibly();
+                    } else if (stillWanted.getAsBoolean()) {
+                        action.run();
+                    }
+                },
+                Thread::new);
+        assertThat(afterFailover.count(13)).isZero();
+
+        eventually().until(() -> afterFailover.count(3) == 3);
+
+        sockets.release(13);
+    }
+
+    @Test
+    void aPoolWithTooFewGetsThemBackWithoutAStatement() {
+        pool.release(3);
+
+        eventually().until(() -> meter.count(4) == 3);
+
+        assertThat(used).hasValue(0);
+    }
+
+    @Test
+    void behindAPoolerOnlyServerConnectionsCount() {
+        pool.release(2);
+        PoolMeter pooled = new PoolMeter(
+                (stillWanted, action) -> {
+                    if (stillWanted.getAsBoolean()) {
+                        pool.acquireUninterruptibly();
+                        action.run();
+                        pool.release();
+                    }
+                },
+                Thread::new);
+
+        eventually().until(() -> pooled.count(5) == 2);
     }
 
     @Test
     void aPoolThatFailsInsteadOfBlockingIsCountedToo() {
         pool.release(2);
         PoolMeter failing = new PoolMeter(
-                action -> {
+                (stillWanted, action) -> {
                     if (!pool.tryAcquire()) {
                         throw new OutboxStoreException("The pool is empty.", null);
                     }
-                    action.run();
+                    if (stillWanted.getAsBoolean()) {
+                        action.run();
+                    }
                     pool.release();
                 },
                 Thread::new);
@@ -72,18 +126,17 @@ class PoolMeterTest {
     }
 
     @Test
-    void withoutADatabaseOrWithoutThreadsNothingIsLimited() {
+    void withoutADatabaseOrWithoutThreadsNothingIsFree() {
         PoolMeter down = new PoolMeter(
-                action -> {
+                (stillWanted, action) -> {
                     throw new OutboxStoreException("Connection refused", null);
                 },
                 Thread::new);
-        PoolMeter stopping = new PoolMeter(Runnable::run, task -> {
+        PoolMeter stopping = new PoolMeter((stillWanted, action) -> action.run(), task -> {
             throw new RejectedExecutionException();
         });
 
-        eventually().until(() -> down.count(3) == 3);
-        assertThat(stopping.count(3)).isEqualTo(3);
-        assertThat(stopping.count(3)).isEqualTo(3);
+        assertThat(down.count(3)).isZero();
+        assertThat(stopping.count(3)).isZero();
     }
 }

@@ -72,13 +72,37 @@ class PoolReserveTest {
         free = 20;
         fill(true, 1);
 
-        for (long millis : new long[] {250, 1_000, 4_000, 16_000, 30_000, 30_000}) {
+        for (long millis : new long[] {100, 300, 900, 2_700, 8_100, 24_300, 30_000, 30_000}) {
             clock.addAndGet(Duration.ofMillis(millis).toNanos() - 1);
             assertThat(reserve.room(true)).isEqualTo(Room.NONE);
             clock.incrementAndGet();
             assertThat(reserve.room(true)).isEqualTo(Room.UNKNOWN);
             reserve.count();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3 3 3 3, false",
+        "3 3 3 3 3, true",
+        "3 1 2 3 2, true",
+        "1 2 3 4 5 6 7, false",
+        "3 3 3 3 3 4, false",
+        "3 3 3 3 3 9 3, false"
+    })
+    void onlyFiveCountsWithoutProgressAreAShortage(String results, boolean shortage) {
+        for (int call = 0; call < 12; call++) {
+            reserve.add();
+        }
+
+        for (String result : results.split(" ", -1)) {
+            free = Integer.parseInt(result);
+            clock.addAndGet(Duration.ofSeconds(10).toNanos());
+            reserve.count();
+        }
+
+        assertThat(reserve.room(true)).isEqualTo(Room.NONE);
+        assertThat(reserve.isShort()).isEqualTo(shortage);
     }
 
     @Test

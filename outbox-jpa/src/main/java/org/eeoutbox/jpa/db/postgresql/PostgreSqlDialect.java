@@ -212,6 +212,20 @@ public final class PostgreSqlDialect implements Dialect {
         return sql.exists("SELECT 1 WHERE current_setting('transaction_read_only') = 'on'");
     }
 
+    /** PgBouncer lends a server connection from a transaction's first statement until its end. */
+    @Override
+    public void holdServerConnection(Connection connection, Runnable action) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try {
+            Sql.verbatim(connection).execute("SELECT 1");
+            action.run();
+        } finally {
+            connection.rollback();
+            connection.setAutoCommit(autoCommit);
+        }
+    }
+
     @Override
     public void prepareSettlement(Sql sql, Duration idleTimeout) throws SQLException {
         sql.exists("SELECT " + PostgreSqlClaimReader.BY_INDEX + PostgreSqlClaimReader.idleLimit(idleTimeout));

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.wiring.stores;
 
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxConfigurationException;
@@ -9,7 +10,9 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.spi.Tenants;
 
 /** Finds the tenant and the store of the calling thread. Thread-safe. */
@@ -65,11 +68,15 @@ public final class CurrentStore {
         }
     }
 
-    /** Runs an action while it holds a connection of the default store. May block. */
-    public void holdDefaultConnection(Runnable action) {
+    /** Runs an action while it holds a connection of the default store, if that is still wanted when it comes. May block. */
+    public void holdDefaultConnection(BooleanSupplier stillWanted, Runnable action) {
+        Schema schema = stores.defaultStore().schema();
+        Dialect dialect = schema.dialect();
         try {
-            SqlRunner.withConnection(stores.defaultStore().schema().dataSource(), connection -> {
-                action.run();
+            SqlRunner.withConnection(schema.dataSource(), connection -> {
+                if (stillWanted.getAsBoolean()) {
+                    dialect.holdServerConnection(connection, action);
+                }
                 return true;
             });
         } catch (SQLException e) {

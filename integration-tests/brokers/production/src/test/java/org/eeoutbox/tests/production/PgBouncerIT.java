@@ -19,6 +19,7 @@ import org.eeoutbox.cli.Outboxctl;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PgBouncer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.production.app.Billing;
 import org.eeoutbox.tests.production.app.Orders;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PgBouncerIT {
 
     private static final int ORDERS = 20;
+    private static final int POOL_SIZE = 8;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -44,7 +46,7 @@ class PgBouncerIT {
     void start() throws IOException, SQLException {
         postgres = Postgres.builder().fsync(false).start();
         shop = Shop.create(postgres, "shop");
-        pooler = new PgBouncer(postgres, directory);
+        pooler = new PgBouncer(postgres, directory, Docs.block("databases.md", "PgBouncer", "ini"), POOL_SIZE);
     }
 
     @AfterEach
@@ -61,7 +63,7 @@ class PgBouncerIT {
         try (PayaraMicro server = ShopWar.payara(directory).start()) {
             List<Callable<Integer>> requests = new ArrayList<>();
             for (String node : List.of("one", "two")) {
-                String url = pooler.jdbcUrl() + "&ApplicationName=" + node;
+                String url = jdbcUrl() + "&ApplicationName=" + node;
                 server.deploy(new ShopWar(node, url, "", List.of(Orders.class, Billing.class)).forPayara(directory));
                 requests.addAll(Collections.nCopies(
                         20, () -> Shop.change(server.uri().resolve(node + "/"), ORDERS)));
@@ -120,8 +122,8 @@ class PgBouncerIT {
     private void assertServerConnectionsAreUnchanged() throws IOException, SQLException {
         List<Connection> clients = new ArrayList<>();
         try {
-            for (int i = 0; i < PgBouncer.POOL_SIZE; i++) {
-                Connection client = new Shop(pooler.jdbcUrl()).connect();
+            for (int i = 0; i < POOL_SIZE; i++) {
+                Connection client = new Shop(jdbcUrl()).connect();
                 clients.add(client);
                 client.setAutoCommit(false);
                 assertThat(Sql.verbatim(client).strings("""
@@ -136,6 +138,13 @@ UNION ALL SELECT locktype FROM pg_locks WHERE locktype = 'advisory'""")).isEmpty
                 client.close();
             }
         }
+    }
+
+    /** The documented URL of the database "shop". */
+    private String jdbcUrl() throws IOException {
+        return Docs.block("databases.md", "PgBouncer", "text")
+                .strip()
+                .replace("pgbouncer:6432", "127.0.0.1:" + pooler.port());
     }
 
     private String outboxctl(String... arguments) throws IOException {

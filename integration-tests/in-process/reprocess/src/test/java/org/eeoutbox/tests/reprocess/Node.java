@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -38,6 +39,7 @@ final class Node implements Host, AutoCloseable {
     final List<OutboxEvent> sentToBroker = new CopyOnWriteArrayList<>();
 
     private final AtomicInteger ticks = new AtomicInteger();
+    private final AtomicLong skippedNanos = new AtomicLong();
     private final Application application;
     private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this);
     private final DataSource source;
@@ -90,6 +92,16 @@ final class Node implements Host, AutoCloseable {
     @Override
     public boolean hasIncomingConnectors() {
         return false;
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime() + skippedNanos.get();
+    }
+
+    /** Lets its clock jump ahead, which also ages the running calls. */
+    void advance(Duration time) {
+        skippedNanos.addAndGet(time.toNanos());
     }
 
     private void tick() {

@@ -26,7 +26,8 @@ public final class Database implements AutoCloseable {
         this(url, UnaryOperator.identity());
     }
 
-    Database(String url, UnaryOperator<DataSource> wrapper) throws SQLException {
+    /** The wrapper gets the pool of a database on a server. */
+    public Database(String url, UnaryOperator<DataSource> wrapper) throws SQLException {
         pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                 .connectionPoolConfiguration(settings -> settings.maxSize(60)
                         .acquisitionTimeout(Duration.ofSeconds(60))

@@ -1,31 +1,25 @@
-package org.eeoutbox.tests.production;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.eeoutbox.tests.production.Shop.eventually;
+package org.eeoutbox.lab;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import org.eeoutbox.lab.Command;
-import org.eeoutbox.lab.Ports;
-import org.eeoutbox.lab.Postgres;
 
-/** Debian's PgBouncer with the documented settings. Each transaction gets another of a few server connections. */
-final class PgBouncer implements AutoCloseable {
-
-    static final int POOL_SIZE = 8;
+/** Debian's PgBouncer. Each transaction gets another of a few server connections. */
+public final class PgBouncer implements AutoCloseable {
 
     private final int port = Ports.choose(0);
     private final Command process;
 
-    PgBouncer(Postgres server, Path directory) throws IOException {
+    /** Starts it. The settings begin the section {@code [pgbouncer]}. */
+    public PgBouncer(Postgres server, Path directory, String settings, int poolSize) throws IOException {
         Path users = Files.writeString(directory.resolve("users.txt"), "\"postgres\" \"postgres\"\n");
         Path config = Files.writeString(
-                directory.resolve("pgbouncer.ini"),
-                Docs.block("databases.md", "PgBouncer", "ini") + """
+                directory.resolve("pgbouncer.ini"), settings + """
 listen_addr = 127.0.0.1
 listen_port = %d
 unix_socket_dir =
@@ -35,16 +29,20 @@ default_pool_size = %d
 server_round_robin = 1
 [databases]
 * = host=127.0.0.1 port=%d
-""".formatted(port, users, POOL_SIZE, server.port()));
+""".formatted(port, users, poolSize, server.port()));
         List<String> command = new ArrayList<>(List.of(program().toString(), config.toString()));
         if (System.getProperty("user.name").equals("root")) {
             command.addAll(0, List.of("unshare", "-U")); // It refuses to run as root.
         }
         process = Command.start(directory, command);
-        eventually()
-                .until(() -> Shop.read(process.log()).contains("process up")
-                        || !process.process().isAlive());
-        assertThat(Shop.read(process.log())).contains("process up");
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!Files.readString(process.log()).contains("process up")) {
+            if (!process.process().isAlive() || System.nanoTime() - deadline > 0) {
+                process.close();
+                throw new IOException("PgBouncer did not start: " + Files.readString(process.log()));
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
     }
 
     private static Path program() {
@@ -57,13 +55,9 @@ server_round_robin = 1
                         "Install Debian's package pgbouncer, or put the program on the PATH."));
     }
 
-    int port() {
+    /** Its port on 127.0.0.1. */
+    public int port() {
         return port;
-    }
-
-    /** The documented URL of the database "shop". */
-    String jdbcUrl() throws IOException {
-        return Docs.block("databases.md", "PgBouncer", "text").strip().replace("pgbouncer:6432", "127.0.0.1:" + port);
     }
 
     @Override
