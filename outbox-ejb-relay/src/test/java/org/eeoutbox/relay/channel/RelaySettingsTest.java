@@ -155,8 +155,8 @@ class RelaySettingsTest {
                         DELIVERY)
                 .relay();
 
-        assertThat(relay.policy("orders@billing").maxRate()).isEqualTo(5);
-        assertThat(relay.policy("orders@mailer").maxRate()).isZero();
+        assertThat(relay.policies().get("orders@billing").maxRate()).isEqualTo(5);
+        assertThat(relay.policies()).doesNotContainKey("orders@mailer");
     }
 
     @ParameterizedTest
