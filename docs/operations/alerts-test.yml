@@ -18,6 +18,7 @@ tests:
       - {series: 'outbox_events_captured_total{channel="orders", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '0x120'}
       - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="billing"}', values: '0x100 1x4 0x15'}
+      - {series: 'outbox_consumer_stopping_calls{channel="orders", consumer="billing", instance="a"}', values: '0x120'}
       - {series: 'outbox_consumer_retry_age_seconds{channel="orders"}', values: '30x120'}
       - {series: 'outbox_consumer_slow_calls{channel="orders", consumer="billing"}', values: '0x120'}
       - {series: 'outbox_consumer_lag_seconds_sum{channel="orders", consumer="billing"}', values: '0+5x120'}
@@ -40,6 +41,7 @@ tests:
       - {eval_time: 110m, alertname: OutboxLogIsKept}
       - {eval_time: 110m, alertname: OutboxConsumerFails}
       - {eval_time: 105m, alertname: OutboxConsumerCircuitIsOpen}
+      - {eval_time: 110m, alertname: OutboxConsumerIsStopped}
       - {eval_time: 110m, alertname: OutboxConsumerMissesEvents}
       - {eval_time: 110m, alertname: OutboxConsumerIsSlow}
       - {eval_time: 110m, alertname: OutboxConsumerIsStalled}
@@ -61,6 +63,7 @@ tests:
       - {series: 'outbox_channel_paused{channel="invoices", instance="a"}', values: '1x120'}
       - {series: 'outbox_consumer_paused{channel="invoices", consumer="mailer"}', values: '1x120'}
       - {series: 'outbox_consumer_circuit_open{channel="orders", consumer="billing"}', values: '1x120'}
+      - {series: 'outbox_consumer_stopping_calls{channel="orders", consumer="billing", instance="a"}', values: '10x120'}
       - {series: 'outbox_events_captured_total{channel="payments", instance="a"}', values: '0+600x120'}
       - {series: 'outbox_log_retained_bytes{instance="a"}', values: '0+1000000000x120'}
       - {series: 'outbox_consumer_failing{consumer="billing"}', values: '1x120'}
@@ -89,6 +92,7 @@ tests:
           - {labels: '{alertname="OutboxLogIsKept"}', value: 1}
           - {labels: '{alertname="OutboxConsumerFails"}', value: 1}
           - {labels: '{alertname="OutboxConsumerCircuitIsOpen"}', value: 1}
+          - {labels: '{alertname="OutboxConsumerIsStopped"}', value: 1}
           - {labels: '{alertname="OutboxConsumerMissesEvents"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsSlow"}', value: 1}
           - {labels: '{alertname="OutboxConsumerIsStalled"}', value: 1}
@@ -233,3 +237,19 @@ tests:
         exp_samples:
           - {labels: '{channel="orders", consumer="shipping"}', value: 1}
           - {labels: '{channel="invoices", consumer="mailer"}', value: 1}
+  - name: a stopped consumer is reported with its calls and the node to restart, unless it is paused
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_stopping_calls{channel="orders", consumer="billing", instance="a"}', values: '0x10'}
+      - {series: 'outbox_consumer_stopping_calls{channel="orders", consumer="billing", instance="b"}', values: '10x10'}
+      - {series: 'outbox_consumer_stopping_calls{channel="orders", consumer="mailer", instance="b"}', values: '10x10'}
+      - {series: 'outbox_consumer_paused{channel="orders", consumer="mailer", instance="b"}', values: '1x10'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: OutboxConsumerIsStopped}
+      - eval_time: 5m
+        alertname: OutboxConsumerIsStopped
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders, consumer: billing, instance: b}
+            exp_annotations:
+              summary: "billing on orders is stopped by 10 calls that do not return. Restart b."
+              runbook_url: "docs/operations/runbook.md#a-consumer-is-stopped"

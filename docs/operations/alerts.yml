@@ -101,8 +101,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The circuit breaker of {{ $labels.consumer }} on {{ $labels.channel }} has been open for five minutes; its events wait."
+          summary: "The circuit breaker of {{ $labels.consumer }} on {{ $labels.channel }} has been open for five minutes; its failed events wait."
           runbook_url: "docs/operations/runbook.md#a-consumers-service-is-down"
+      - alert: OutboxConsumerIsStopped
+        expr: max by (instance, channel, consumer) (outbox_consumer_stopping_calls unless outbox_consumer_paused > 0) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.consumer }} on {{ $labels.channel }} is stopped by {{ $value }} calls that do not return. Restart {{ $labels.instance }}."
+          runbook_url: "docs/operations/runbook.md#a-consumer-is-stopped"
       - alert: OutboxConsumerMissesEvents
         expr: sum by (consumer) (increase(outbox_inbox_deliveries{kind=~"gap|inversion"}[10m])) > 0
         labels: {severity: warning}

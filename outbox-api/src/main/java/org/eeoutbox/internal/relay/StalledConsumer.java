@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Consumers on this node that make no progress with a broker's events. The outbox's tables show nothing of that.
+ * Consumers on this node that make no progress with a broker's events, or that are stopped by calls that do not return. The
+ * outbox's tables may show nothing of that.
  *
  * @param channel as {@code @Incoming} names it
  * @param reason sentences for an operator, without a payload or an exception's message

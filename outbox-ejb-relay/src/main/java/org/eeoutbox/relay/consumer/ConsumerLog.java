@@ -105,6 +105,8 @@ public enum ConsumerLog implements LogMessage {
             377,
             Level.WARNING,
             "The consumer '%s' of channel '%s' gets no more than its %s running calls, since slow calls would otherwise take the pool's last connections. If its calls are meant to be slow, enlarge the pool."),
+    STOPPED_BY_CALLS(378, Level.ERROR, "The consumer '%s' of channel '%s' is stopped on this node by %s. %s"),
+    NO_LONGER_STOPPED(379, Level.INFO, "The consumer '%s' of channel '%s' is no longer stopped on this node."),
     STORE_HELD(
             351,
             Level.WARNING,

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -100,6 +101,7 @@ public final class DeliveryEngine {
     private final List<ServedConsumer> served = new ArrayList<>();
     private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
     private final FormerChannels former = new FormerChannels();
+    private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
     private volatile boolean stopping;
 
@@ -155,7 +157,10 @@ public final class DeliveryEngine {
                     row -> events.local(row, defaults.source()),
                     events.channel()::whyUnknown,
                     events::isPaused,
-                    /* batches= */ true);
+                    /* batches= */ true,
+                    (row, store) -> false,
+                    // The channel's own rows do not wait for a diverted consumer.
+                    () -> StoppedConsumers.describe(limits.diverts() ? List.of() : events.recipients()));
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
         former.add(events, defaults)
@@ -173,7 +178,8 @@ public final class DeliveryEngine {
                         copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
                         consumer::isPaused,
                         /* batches= */ false,
-                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store));
+                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store),
+                        () -> StoppedConsumers.describe(List.of(consumer)));
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
                 var offered = new ServedConsumer(
                         channel, consumer.name(), consumer.consumer().isIdempotent());
@@ -333,12 +339,23 @@ public final class DeliveryEngine {
                 .toList();
     }
 
-    /** The channels from brokers that make no progress, by name. */
+    /** The channels that have a stopped consumer, and the other channels from brokers that make no progress, by name. */
     public List<StalledConsumer> stalledConsumers() {
-        return subscribers.stream()
-                .flatMap(subscriber -> subscriber.stalls().find(slowCalls()).stream())
+        Map<String, StalledConsumer> byCalls = new HashMap<>();
+        deliveries.forEach((channel, events) -> StoppedConsumers.describe(events.recipients())
+                .ifPresent(reason -> byCalls.put(
+                        channel, new StalledConsumer(channel, reason, Optional.empty(), Optional.empty()))));
+        Stream<StalledConsumer> others = subscribers.stream()
+                .filter(subscriber -> !byCalls.containsKey(subscriber.channel()))
+                .flatMap(subscriber -> subscriber.stalls().find(slowCalls()).stream());
+        return Stream.concat(byCalls.values().stream(), others)
                 .sorted(Comparator.comparing(StalledConsumer::channel))
                 .toList();
+    }
+
+    /** Logs the consumers that calls have stopped since the last time, and those that go on again. */
+    public void logStoppedConsumers() {
+        deliveries.forEach(stopped::logChanges);
     }
 
     /** For how long the oldest failing or waiting message of a broker's channel has been retried on this node; else zero. */

@@ -47,7 +47,8 @@ final class FormerChannels {
                         .anyMatch(each ->
                                 each.queue().isInUse() || each.consumer().isPaused()),
                 /* batches= */ false,
-                (copy, store) -> CopyDelivery.isHeldBack(taking(all, copy.event()), copy, store));
+                (copy, store) -> CopyDelivery.isHeldBack(taking(all, copy.event()), copy, store),
+                () -> StoppedConsumers.describe(all.stream().map(Heir::consumer).toList()));
     }
 
     private static Recipient taking(List<Heir> all, OutboxEvent copy) {

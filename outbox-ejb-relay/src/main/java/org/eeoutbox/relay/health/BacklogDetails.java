@@ -26,7 +26,9 @@ public record BacklogDetails(
     public enum Isolation {
         NONE,
         DIVERTED,
-        CIRCUIT_OPEN
+        CIRCUIT_OPEN,
+        /** The detail of its stalled channel has the number of calls. */
+        STOPPED
     }
 
     /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
@@ -47,7 +49,9 @@ public record BacklogDetails(
             case NONE -> Optional.empty();
             case DIVERTED -> Optional.of("its calls are slow, so its new events are parked");
             case CIRCUIT_OPEN ->
-                Optional.of("its circuit breaker is open, so its events use no attempts and resume by themselves");
+                Optional.of(
+                        "its circuit breaker is open, so failed events wait for its service without using attempts");
+            case STOPPED -> Optional.of("it is stopped by calls that do not return, so restart this node");
         };
     }
 

@@ -124,6 +124,13 @@ public enum Metric {
             "1 while the consumer's circuit breaker is open",
             "channel",
             "consumer"),
+    /** On this node. */
+    CONSUMER_STOPPING_CALLS(
+            Kind.GAUGE,
+            "outbox.consumer.stopping.calls",
+            "Calls that do not return and have stopped the consumer; 0 while it can still be called",
+            "channel",
+            "consumer"),
     /** Calls that are still running. */
     SLOW_CALLS(
             Kind.GAUGE,

@@ -119,6 +119,7 @@ public final class Node {
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
         delivery.ifPresent(DeliveryEngine::releaseDueRetries);
+        delivery.ifPresent(DeliveryEngine::logStoppedConsumers);
         if (publishing.isPresent()) {
             publishing.get().tick(this::followPauses);
             return;

@@ -111,6 +111,7 @@ final class NodeMetrics {
                 ConsumerIsolation isolation = delivery.isolation(channel, name);
                 meter.gauge(Metric.CONSUMER_DIVERTED, () -> isolation.isDiverted() ? 1 : 0, channel, name);
                 meter.gauge(Metric.CONSUMER_CIRCUIT_OPEN, () -> isolation.isCircuitOpen() ? 1 : 0, channel, name);
+                meter.gauge(Metric.CONSUMER_STOPPING_CALLS, isolation::stoppingCalls, channel, name);
             }
         }
         Set<String> withoutInbox = new TreeSet<>();

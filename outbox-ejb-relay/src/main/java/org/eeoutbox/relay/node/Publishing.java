@@ -81,6 +81,9 @@ final class Publishing {
             for (String name : channel.getValue()) {
                 if (Parking.channel(channel.getKey(), name).equals(ownChannel)) {
                     ConsumerIsolation calls = delivery.orElseThrow().isolation(channel.getKey(), name);
+                    if (calls.stoppingCalls() > 0) {
+                        return Isolation.STOPPED;
+                    }
                     if (calls.isCircuitOpen()) {
                         return Isolation.CIRCUIT_OPEN;
                     }

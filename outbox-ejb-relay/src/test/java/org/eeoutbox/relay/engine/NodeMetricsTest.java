@@ -171,7 +171,8 @@ class NodeMetricsTest implements Host {
             Node node = Node.start(
                     new BeanParts(container.select(ChannelExtension.class).get(), container), this);
             try {
-                for (String name : List.of("outbox.consumer.failing", "outbox.consumer.paused")) {
+                for (String name : List.of(
+                        "outbox.consumer.failing", "outbox.consumer.paused", "outbox.consumer.stopping.calls")) {
                     assertThat(meters.get(name)
                                     .tag("consumer", "Mailer")
                                     .gauge()

@@ -86,7 +86,11 @@ class SickConsumerHealthTest {
         pending(BILLING, 900, Duration.ofHours(1));
         assertThat(vitals.channels().data().get(BILLING))
                 .startsWith(
-                        "its circuit breaker is open, so its events use no attempts and resume by themselves; oldest");
+                        "its circuit breaker is open, so failed events wait for its service without using attempts; oldest");
+
+        isolated.put(BILLING, Isolation.STOPPED);
+        assertThat(vitals.channels().data().get(BILLING)).startsWith("it is stopped by calls that do not return");
+        assertThat(vitals.channels().up()).isTrue();
     }
 
     @Test

@@ -142,7 +142,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return channel.quarantined().value() > 0
                 ? find + "' shows the cause. Fix it and republish the events, or repair, skip or discard them."
                 : find + " --state waiting' shows the cause."
-                        + (stranded ? "" : " Once that is fixed, the events go on by themselves.");
+                        + (stranded ? "" : " Once that is fixed, the events need not be republished.");
     }
 
     /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */

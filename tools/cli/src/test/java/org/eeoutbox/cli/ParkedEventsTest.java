@@ -222,11 +222,11 @@ class ParkedEventsTest {
     void doctorSaysThatEventsGoOnOnlyIfTheirConsumerRuns() throws SQLException {
         assertThat(run("doctor").out())
                 .contains("No relay has offered that consumer", "OUTBOX-383", "stranded")
-                .doesNotContain("go on by themselves");
+                .doesNotContain("need not be republished");
 
         sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, NOW())");
-        assertThat(run("doctor").out()).contains("go on by themselves").doesNotContain("stranded");
+        assertThat(run("doctor").out()).contains("need not be republished").doesNotContain("stranded");
     }
 
     @Test

@@ -120,7 +120,7 @@ class SickConsumerStatusTest {
 
     @Test
     void anOpenCircuitBreakerIsNamedAndItsEventsAge() throws SQLException {
-        String open = "circuit breaker is open, so its events use no attempts and resume by themselves";
+        String open = "circuit breaker is open, so failed events wait without using attempts. Restore the service";
         waiting(BILLING, 0, "retry", "circuit-open", "Billing.charge: down");
         assertThat(status(BILLING).getString("state")).isEqualTo("degraded");
         assertThat(reason(BILLING)).contains(open);
@@ -134,8 +134,37 @@ class SickConsumerStatusTest {
     }
 
     @Test
+    void theOverdueEventsOfAnOpenBreakerDoNotBlameTheRelay() throws SQLException {
+        waiting(BILLING, 3_600, "retry", "circuit-open", "Billing.charge: down");
+        sql.update("UPDATE outbox_waiting SET available_at = occurred_at, aggregateid = 'held'");
+        assertThat(reason(BILLING))
+                .as("without a recent probe")
+                .contains("waits for its consumer to recover")
+                .doesNotContain("is open", "overdue");
+
+        waiting(BILLING, 3_600, "retry", "circuit-open", "Billing.charge: down");
+        waiting(BILLING, 3_600, "retry", "ConnectException", "Billing.charge: down");
+        assertThat(reason(BILLING))
+                .endsWith("Restore the service that it calls.")
+                .doesNotContain("overdue");
+        assertThat(run("doctor").out()).contains("circuit breaker is open").doesNotContain("No relay", "a relay runs");
+    }
+
+    @Test
+    void aNodesRemedyIsTheOnlyOne() throws SQLException {
+        String report = "The consumer 'billing' is stopped by 10 calls that do not return. Restart the node.";
+        waiting(BILLING, 0, "retry", "circuit-open", "Billing.charge: timed out");
+        waiting(BILLING, 0, "retry", "CallTimeoutException", "Billing.charge: timed out");
+        waiting(BILLING, 0, "running", "running", report);
+
+        for (String text : new String[] {reason(BILLING), run("doctor").out()}) {
+            assertThat(text).contains(report).doesNotContain("by themselves", "Restore", "retried", "being delivered");
+        }
+    }
+
+    @Test
     void anEventThatWaitsWithoutUsingAttemptsCanBeRepaired() throws SQLException {
-        for (String kind : new String[] {"circuit-open", "retry-after"}) {
+        for (String kind : new String[] {"circuit-open", "retry-after", "first-call-failed"}) {
             UUID id = waiting(BILLING, 0, "retry", kind, "Billing.charge: down");
 
             assertThat(run("repair --yes --reason r --set-header a=b " + id).out())

@@ -57,9 +57,19 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         for (String page : List.of("", "event?id=" + Tables.POISON)) {
             assertThat(VIEWER.get(page).text())
-                    .contains("circuit breaker is open", "use no attempts and resume by themselves")
-                    .doesNotContain("request", "has asked");
+                    .contains("circuit breaker is open", "without using attempts")
+                    .doesNotContain("request", "has asked", "by themselves");
         }
+    }
+
+    @Test
+    void aFirstFailureThatUsedNoAttemptIsExplained() {
+        TABLES.postpone("retry", "first-call-failed");
+        TABLES.park("orders@billing", "1");
+
+        assertThat(VIEWER.get("event?id=" + Tables.POISON).text())
+                .contains("its first failure has used no attempt")
+                .doesNotContain("has asked", "circuit breaker");
     }
 
     @Test

@@ -43,13 +43,15 @@ public final class LocalDestination implements Destination {
      * @param whyUnknown tells why a row has to stay for another deployment
      * @param paused whether they wait for an operator
      * @param batches whether its rows may form batches, which parked copies do not
+     * @param whyStopped the cause and the remedy, if the rows wait for calls that do not return
      */
     public record Consumers(
             Function<LocalRow, Delivery> delivery,
             Function<OutboxEvent, Optional<String>> whyUnknown,
             BooleanSupplier paused,
             boolean batches,
-            BiPredicate<Claimed, StoreHandle> holdsBack) {
+            BiPredicate<Claimed, StoreHandle> holdsBack,
+            Supplier<Optional<String>> whyStopped) {
 
         /** Consumers that take each row when it is due. */
         public Consumers(
@@ -57,7 +59,7 @@ public final class LocalDestination implements Destination {
                 Function<OutboxEvent, Optional<String>> whyUnknown,
                 BooleanSupplier paused,
                 boolean batches) {
-            this(delivery, whyUnknown, paused, batches, (row, store) -> false);
+            this(delivery, whyUnknown, paused, batches, (row, store) -> false, Optional::empty);
         }
     }
 
@@ -178,6 +180,10 @@ public final class LocalDestination implements Destination {
 
     @Override
     public String progress(OutboxEvent event) {
+        return shared.consumers().whyStopped().get().orElseGet(() -> progressOfCall(event));
+    }
+
+    private String progressOfCall(OutboxEvent event) {
         Job job = sends.get(event.id());
         if (job != null && shared.scheduler().isDeferred(job)) {
             return "It is next, and waits because its consumer's calls are slow or failing.";

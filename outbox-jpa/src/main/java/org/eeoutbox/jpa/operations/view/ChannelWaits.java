@@ -55,9 +55,10 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
                 .forEach(count -> kinds.put(count.getKey(), count.getValue()));
 
         EventReader events = new EventReader(sql);
+        // An open breaker leaves its rows overdue, but each probe gives one a new due time. Without any, it may have
+        // closed.
         boolean open = kinds.containsKey(RequestedWaits.CIRCUIT_OPEN);
-        String notes =
-                open ? " Its circuit breaker is open, so its events use no attempts and resume by themselves." : "";
+        String notes = "";
         EventInfo failing = kinds.containsKey(STORE_FAILURE) ? oldest(sql, rows, STORE_FAILURE) : null;
         boolean stuck = false;
         if (failing != null && failing.occurredAt().isBefore(minuteAgo)) {
@@ -71,15 +72,28 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
         Duration slowAge = Duration.ZERO;
         if (running != null) {
             slowCall = " Event " + events.knownId(running) + " is "
-                    + (running.occurredAt().isBefore(minuteAgo) ? "over a minute old, and " : "") + "being delivered."
+                    + (running.occurredAt().isBefore(minuteAgo) ? "over a minute old, and " : "")
+                    + "reserved by a node."
                     + running.failure().map(progress -> " " + progress.error()).orElse("");
             slowAge = running.sequence().isPresent() ? Duration.between(running.occurredAt(), now) : Duration.ZERO;
         }
         return new ChannelWaits(
-                notes + slowCall + (Copies.isCopy(channel) ? commonestFailure(kinds) : "") + counts(kinds),
+                notes + cause(channel, kinds, slowCall) + counts(kinds),
                 open || stuck || kinds.containsKey(Failed.UNKNOWN_TYPE) || kinds.containsKey(Failed.WRONG_STORE),
                 slowCall,
                 slowAge);
+    }
+
+    /** A node's own report replaces any advice, since only the node knows whether the consumer can still be called. */
+    private static String cause(String channel, Map<String, Long> kinds, String slowCall) {
+        boolean open = kinds.containsKey(RequestedWaits.CIRCUIT_OPEN);
+        if (!slowCall.isEmpty()) {
+            return (open ? " Its circuit breaker is open." : "") + slowCall;
+        }
+        if (open) {
+            return " Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls.";
+        }
+        return Copies.isCopy(channel) ? commonestFailure(kinds) : "";
     }
 
     private static @Nullable EventInfo oldest(Sql sql, Fragment rows, String kind) throws SQLException {

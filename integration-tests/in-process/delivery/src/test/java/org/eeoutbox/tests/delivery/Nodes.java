@@ -35,6 +35,7 @@ import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.ejb.BeanParts;
 import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
@@ -106,6 +107,10 @@ final class Nodes implements AutoCloseable {
                     unavailable.add(channel);
                 }
             });
+        }
+
+        NodeStatus status() {
+            return node.status();
         }
 
         /** Waits until the node has checked and polled the store. */
