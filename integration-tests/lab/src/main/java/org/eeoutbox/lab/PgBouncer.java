@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** Debian's PgBouncer. Each transaction gets another of a few server connections. */
+@NullMarked
 public final class PgBouncer implements AutoCloseable {
 
     private final int port = Ports.choose(0);
