@@ -98,6 +98,10 @@ record Consumers(
         if (onFailure != null) {
             properties.put(prefix + "on-failure", onFailure);
         }
+        if (outage == ServiceOutage.Kind.REFUSES) {
+            // It has no @Idempotent name, so the outbox knows it by its class.
+            properties.put("outbox.consumer." + Workload.LEDGER + "@Shipping.circuit-breaker", "true");
+        }
         return properties;
     }
 

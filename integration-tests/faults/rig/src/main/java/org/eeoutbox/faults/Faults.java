@@ -62,7 +62,9 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--on-failure", description = "Their failure policy: retry, park.")
     private String onFailure;
 
-    @Option(names = "--outage", description = "Begin each run with an outage of one consumer's service: fails, hangs.")
+    @Option(
+            names = "--outage",
+            description = "Begin each run with an outage of one consumer's service: fails, hangs, refuses.")
     private String outage;
 
     @Option(names = "--connector", description = "The Kafka connector: smallrye-kafka, outbox-kafka.")
@@ -176,7 +178,7 @@ public final class Faults implements Callable<Integer> {
         }
         return ServiceOutage.Kind.named(outage)
                 .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "--outage takes fails or hangs, not '" + outage + "'"));
+                        spec.commandLine(), "--outage takes fails, hangs or refuses, not '" + outage + "'"));
     }
 
     private boolean isLocal() {

@@ -43,6 +43,17 @@ record OutageChecker(int nodes, int concurrency) {
         return effectsOf(Consumers.BILLING, watched, effects) >= watched.size() - mayWait();
     }
 
+    /** Checks an outage with the circuit breaker, which must also give each event its first call. */
+    Verdict checkRefusal(Set<String> watched, List<Effect> effects, Set<String> refused) {
+        List<Finding> uncalled = watched.stream()
+                .filter(key -> !refused.contains(key))
+                .sorted()
+                .map(key -> new Finding(Verdict.Kind.STALLED, key + ": shipping was not called during the outage"))
+                .toList();
+        return check(watched, effects, refused.size())
+                .plus(new Verdict(0, 0, 0, 0, uncalled, Map.of("refused-during-outage", refused.size())));
+    }
+
     /**
      * Checks one outage.
      *

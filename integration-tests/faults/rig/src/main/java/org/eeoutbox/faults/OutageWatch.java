@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Begins a run with an outage of shipping's service. Shipping's calls hang until billing has processed new events, so the
- * verdict does not depend on the machine's speed. The outage then lasts into the run's faults. Used by one thread.
+ * verdict does not depend on the machine's speed. The outage then lasts into the run's faults. One that refuses calls
+ * ends as they begin. Used by one thread.
  */
 @NullMarked
 final class OutageWatch {
@@ -20,6 +21,10 @@ final class OutageWatch {
     private static final Duration STALL = Duration.ofSeconds(60);
 
     private static final Duration DURING_FAULTS = Duration.ofSeconds(6);
+
+    /** Longer than an event's attempts, and than the 15 seconds for which an undecided circuit breaker delays the last one. */
+    private static final Duration REFUSAL = Duration.ofSeconds(20);
+
     private static final long POLL_MILLIS = 200;
     private static final int PER_TRANSACTION = 8;
 
@@ -43,6 +48,9 @@ final class OutageWatch {
         Set<String> first = fire(2 * PER_TRANSACTION);
         await(effects -> Consumers.OF_LEDGER.stream()
                 .allMatch(consumer -> OutageChecker.effectsOf(consumer, first, effects) == first.size()));
+        if (kind == ServiceOutage.Kind.REFUSES) {
+            return refuse();
+        }
         if (kind == ServiceOutage.Kind.FAILS) {
             service.failFor(Duration.ofDays(1));
             Set<String> failing = fire(2 * PER_TRANSACTION);
@@ -56,6 +64,19 @@ final class OutageWatch {
             return checker.check(watched, seen, service.calls());
         } finally {
             service.failFor(DURING_FAULTS);
+        }
+    }
+
+    private Verdict refuse() throws SQLException, InterruptedException {
+        service.setRefusing(true);
+        try {
+            Set<String> watched = fire(checker.eventsToWatch());
+            List<Effect> seen = await(effects ->
+                    checker.hasProgressed(watched, effects) && service.refused().containsAll(watched));
+            Thread.sleep(REFUSAL.toMillis());
+            return checker.checkRefusal(watched, seen, service.refused());
+        } finally {
+            service.setRefusing(false);
         }
     }
 

@@ -78,6 +78,10 @@ final class Script implements Downstream.Responder {
         if (!call.account().startsWith(run)) {
             return Downstream.SUCCEED;
         }
+        if (call.consumer().equals(Consumers.SHIPPING) && service.refuses(call.key())) {
+            // Not recorded as misbehaviour, so the run fails if this event is quarantined.
+            return Kind.THROW.word();
+        }
         if (call.consumer().equals(Consumers.SHIPPING) && service.fails()) {
             misbehaved.put(new Subject(call.consumer(), call.key()), Kind.THROW);
             return Kind.THROW.word();

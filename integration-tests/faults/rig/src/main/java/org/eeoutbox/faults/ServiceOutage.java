@@ -3,6 +3,8 @@ package org.eeoutbox.faults;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -18,7 +20,9 @@ final class ServiceOutage {
         /** Calls fail slowly, as with an HTTP timeout. */
         FAILS,
         /** The first calls already get no answer. */
-        HANGS;
+        HANGS,
+        /** Calls fail at once, for longer than their attempts last, and shipping has the circuit breaker. */
+        REFUSES;
 
         static Optional<Kind> named(String word) {
             return Stream.of(values())
@@ -31,6 +35,8 @@ final class ServiceOutage {
     private final AtomicInteger calls = new AtomicInteger();
     private volatile @Nullable CountDownLatch hang;
     private volatile long endsAt = System.nanoTime();
+    private volatile boolean refusing;
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
     /** A call that does not hang takes {@code failureTime} to fail. */
     ServiceOutage(Duration failureTime) {
@@ -50,6 +56,24 @@ final class ServiceOutage {
     /** Calls get no answer until the next {@link #failFor}. */
     void hang() {
         hang = new CountDownLatch(1);
+    }
+
+    void setRefusing(boolean refusing) {
+        this.refusing = refusing;
+    }
+
+    /** Returns whether the call for an event fails at once. */
+    boolean refuses(String key) {
+        if (!refusing) {
+            return false;
+        }
+        refused.add(key);
+        return true;
+    }
+
+    /** The keys of the events for which it has refused a call. */
+    Set<String> refused() {
+        return Set.copyOf(refused);
     }
 
     /** Takes as long as the service does, and returns whether the call has failed. */

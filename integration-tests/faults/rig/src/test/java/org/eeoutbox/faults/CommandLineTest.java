@@ -21,7 +21,7 @@ class CommandLineTest {
             --on-failure skip       | --on-failure takes retry or park, not 'skip'
             --soak 1m --broker local | --soak has no consumers
             --without-inbox --broker jms | --without-inbox needs --broker kafka
-            --outage slow           | --outage takes fails or hangs, not 'slow'
+            --outage slow           | --outage takes fails, hangs or refuses, not 'slow'
             --outage hangs          | --outage needs --on-failure park
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
             --db                    | --db needs a value

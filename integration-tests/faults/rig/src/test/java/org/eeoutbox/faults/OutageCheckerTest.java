@@ -44,6 +44,14 @@ class OutageCheckerTest {
     }
 
     @Test
+    void anOpenCircuitBreakerMustGiveEachEventACall() {
+        assertThat(checker.checkRefusal(watched, billed(needed), watched).findings())
+                .isEmpty();
+        assertStalled(
+                checker.checkRefusal(watched, billed(needed), keys("watched", watched.size() - 1)), "was not called");
+    }
+
+    @Test
     void onlyTheEventsWhoseCallsHungFirstMayWait() {
         Verdict verdict = checker.check(watched, billed(needed), 1);
 

@@ -28,6 +28,16 @@ class ScriptTest {
     }
 
     @Test
+    void aRefusedCallIsNoExcuseForAQuarantine() throws Exception {
+        Call call = new Call(Consumers.SHIPPING, "s-probe1", "key", true, false);
+        script.service().setRefusing(true);
+
+        assertThat(script.respond(call)).isEqualTo("throw");
+        assertThat(script.service().refused()).containsExactly("key");
+        assertThat(script.misbehavedKeys()).isEmpty();
+    }
+
+    @Test
     void probesAreHealthy() {
         assertThat(kinds(SEED, calls(new Probes("s-", List.of()).accounts().get(0))))
                 .containsOnly(Kind.NONE);
