@@ -96,7 +96,7 @@ public enum ConsumerLog implements LogMessage {
     CIRCUIT_OPEN(
             375,
             Level.WARNING,
-            "The circuit breaker of the consumer '%s' of channel '%s' is open%s, since its calls keep failing and none succeeds. Its events are parked and use no attempts. One is tried every few seconds, and the others follow when that succeeds."),
+            "The circuit breaker of the consumer '%s' of channel '%s' is open%s, since its calls keep failing and none succeeds. Each new event still gets one call, and failures use no attempts. One failed event is retried every few seconds, and the others follow when a call succeeds."),
     CIRCUIT_CLOSED(
             376,
             Level.INFO,
