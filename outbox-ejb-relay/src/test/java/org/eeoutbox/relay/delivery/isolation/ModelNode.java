@@ -35,7 +35,6 @@ final class ModelNode {
 
     private static final long MILLI = 1_000_000;
     private static final long POLL = 1_000;
-    private static final Throwable CAUSE = new IOException();
 
     static final class Event {
         final Arrival arrival;
@@ -65,6 +64,7 @@ final class ModelNode {
     final List<Long> waits = new ArrayList<>();
 
     final List<ModelCall> running = new ArrayList<>();
+    private final Throwable cause = new IOException();
     private final Traffic traffic;
     private final ConsumerIsolation consumer;
     private final Promises promises;
@@ -207,7 +207,7 @@ final class ModelNode {
                 waits.add(call.since - call.event.arrival.at());
             }
         } else {
-            var failure = new CallVerdict.Failure(CallVerdict.Kind.FAILED, "billing", CAUSE);
+            var failure = new CallVerdict.Failure(CallVerdict.Kind.FAILED, "billing", cause);
             settle(call.event, call.entry.after(call.turn.failed(failure, call.entry)));
         }
         call.turn.leave();
