@@ -181,6 +181,19 @@ class RunbookIT {
     }
 
     @Test
+    @DisplayName("A consumer is stopped")
+    void theStatusHasWhatTheNodeHasStoredWithItsReservation() throws SQLException {
+        String report = "The consumer is stopped by 10 calls that do not return.";
+        shop.requestedWait = Duration.ofHours(1);
+        shop.fire("4711", "{}");
+        shop.drain();
+        database.sql("UPDATE outbox_waiting SET reason = 'running', error_kind = 'running', error = '" + report
+                + "', occurred_at = now() - interval '10 minutes'");
+
+        assertThat(run("status")).containsIgnoringWhitespaces(report);
+    }
+
+    @Test
     @DisplayName("A consumer keeps asking to wait")
     void aReleaseEndsARequestedWait() throws SQLException {
         shop.requestedWait = Duration.ofHours(1);

@@ -145,7 +145,7 @@ class SickConsumerStatusTest {
         waiting(BILLING, 3_600, "retry", "circuit-open", "Billing.charge: down");
         waiting(BILLING, 3_600, "retry", "ConnectException", "Billing.charge: down");
         assertThat(reason(BILLING))
-                .endsWith("Restore the service that it calls.")
+                .endsWith("Restore the service that it calls, unless their errors blame the events.")
                 .doesNotContain("overdue");
         assertThat(run("doctor").out()).contains("circuit breaker is open").doesNotContain("No relay", "a relay runs");
     }

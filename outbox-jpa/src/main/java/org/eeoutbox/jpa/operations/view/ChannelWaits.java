@@ -91,7 +91,7 @@ record ChannelWaits(String notes, boolean degraded, String slowCall, Duration sl
             return (open ? " Its circuit breaker is open." : "") + slowCall;
         }
         if (open) {
-            return " Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls.";
+            return " Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls, unless their errors blame the events.";
         }
         return Copies.isCopy(channel) ? commonestFailure(kinds) : "";
     }
