@@ -75,7 +75,7 @@ public final class CallAdmission {
     private Answer besideOtherCalls(ConsumerTurn turn, long now) {
         List<ConsumerTurn> own = select(running, call -> call.consumer.equals(turn.consumer));
         List<ConsumerTurn> alike = select(own, turn::isLike);
-        List<ConsumerTurn> young = select(own, call -> turn.hasTenantOf(call) && !call.isSlow(now));
+        List<ConsumerTurn> young = select(own, call -> turn.sharesHistoryWith(call) && !call.isSlow(now));
         boolean expectedSlow = alike.stream().anyMatch(call -> call.apart || call.isSlow(now));
         if (own.size() >= limits.mostCalls() - (expectedSlow ? limits.concurrency() : 0)
                 || backsOff(turn, alike, now)) {
@@ -85,10 +85,13 @@ public final class CallAdmission {
             boolean behindRetries = young.stream().anyMatch(call -> call.apart && call.subject.isRetry());
             return refuse(turn, turn.subject.isCopy() || !behindRetries);
         }
+        boolean probablySound = alike.isEmpty()
+                || (!turn.subject.isRetry()
+                        && own.stream().anyMatch(call -> call.overtaken && turn.sharesHistoryWith(call)));
         Room room = needsPool(turn.consumer, now) && turn.subject.usesDefaultPool()
-                ? pool.room(!alike.isEmpty())
+                ? pool.room(!probablySound)
                 : Room.ENOUGH;
-        if (room == Room.NONE && pool.isShort() && own.stream().anyMatch(call -> call.isSlow(now))) {
+        if (room == Room.NONE && pool.isShort(!probablySound) && own.stream().anyMatch(call -> call.isSlow(now))) {
             turn.consumer.log.poolReserved(own.size());
         }
         return switch (room) {
@@ -176,8 +179,13 @@ public final class CallAdmission {
         }
     }
 
-    synchronized void endBackOff(ConsumerTurn success) {
-        running.forEach(call -> call.precedesSuccess |= success.isLike(call));
+    /** Ends the back-off. A quick success also shows that the slow calls beside it hang because of their own events. */
+    synchronized void succeeded(ConsumerTurn success) {
+        long now = clock.getAsLong();
+        for (ConsumerTurn call : running) {
+            call.precedesSuccess |= success.isLike(call);
+            call.overtaken |= success.sharesHistoryWith(call) && call.isSlow(now) && !success.isSlow(now);
+        }
     }
 
     synchronized void leave(ConsumerTurn turn) {
@@ -192,11 +200,14 @@ public final class CallAdmission {
         int threads = limits.concurrency() + limits.spareThreads();
         List<ConsumerTurn> lost =
                 select(running, call -> call.stuck || now - call.startedAt >= CallHistory.MEMORY_NANOS);
-        int own = select(lost, call -> call.consumer.equals(consumer)).size();
-        boolean onlyLost =
-                own == select(running, call -> call.consumer.equals(consumer)).size();
-        boolean noThread = own >= threads || select(lost, call -> !call.apart).size() >= threads;
-        return noThread || (onlyLost && needsPool(consumer, now) && pool.isShort()) ? own : 0;
+        List<ConsumerTurn> own = select(running, call -> call.consumer.equals(consumer));
+        int ownLost = select(own, lost::contains).size();
+        boolean noThread =
+                ownLost >= threads || select(lost, call -> !call.apart).size() >= threads;
+        boolean probablySound =
+                own.stream().anyMatch(call -> call.overtaken) || own.stream().allMatch(call -> call.subject.isRetry());
+        boolean noConnection = pool.isShort(!probablySound) && needsPool(consumer, now);
+        return noThread || (ownLost == own.size() && noConnection) ? ownLost : 0;
     }
 
     private static List<ConsumerTurn> select(List<ConsumerTurn> calls, Predicate<ConsumerTurn> which) {

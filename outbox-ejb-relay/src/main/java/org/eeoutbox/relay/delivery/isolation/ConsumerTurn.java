@@ -28,6 +28,7 @@ public final class ConsumerTurn implements CallTerms {
     boolean lastAttempt;
     boolean probesDirectly;
     boolean precedesSuccess;
+    boolean overtaken;
     boolean inReserve;
     boolean apart;
 
@@ -45,12 +46,12 @@ public final class ConsumerTurn implements CallTerms {
         this.admission = consumer.admission;
     }
 
-    boolean hasTenantOf(ConsumerTurn other) {
-        return subject.tenant().equals(other.subject.tenant());
+    boolean sharesHistoryWith(ConsumerTurn other) {
+        return consumer.equals(other.consumer) && subject.tenant().equals(other.subject.tenant());
     }
 
     boolean isLike(ConsumerTurn other) {
-        return consumer.equals(other.consumer) && hasTenantOf(other) && subject.isRetry() == other.subject.isRetry();
+        return sharesHistoryWith(other) && subject.isRetry() == other.subject.isRetry();
     }
 
     boolean isSlow(long now) {
@@ -131,7 +132,7 @@ public final class ConsumerTurn implements CallTerms {
         synchronized (admission) {
             if (reachedMethod) {
                 consumer.succeeded(subject, nanos);
-                admission.endBackOff(this);
+                admission.succeeded(this);
             } else if (subject.isRetry() && isFree()) {
                 consumer.touch(subject.tenant()).breaker.makeProbeDue(consumer.now());
             }

@@ -33,24 +33,26 @@ public final class PoolReserve {
     /**
      * The result of a count.
      *
-     * @param available the free connections, and those of the slow calls
+     * @param latest the free connections, and those of the slow calls
+     * @param available the same, but in a shortage the better of the last two counts, since a busy machine can cut one short
      * @param best the most that were available since the counts began to find too few
      * @param misses the counts in a row that have found too few, beginning with the best
      */
-    private record Count(int available, int best, int misses, long at, long validNanos) {
+    private record Count(int latest, int available, int best, int misses, long at, long validNanos) {
 
         Count next(int found, boolean enough, long now) {
             if (enough) {
-                return new Count(found, found, 0, now, VALID_NANOS);
+                return new Count(found, found, found, 0, now, VALID_NANOS);
             }
             if (misses == 0 || found > best) {
-                return new Count(found, found, 1, now, MIN_PAUSE_NANOS);
+                return new Count(found, found, found, 1, now, MIN_PAUSE_NANOS);
             }
-            return new Count(found, best, misses + 1, now, Math.min(MAX_PAUSE_NANOS, validNanos * 3));
+            return new Count(
+                    found, Math.max(found, latest), best, misses + 1, now, Math.min(MAX_PAUSE_NANOS, validNanos * 3));
         }
     }
 
-    private static final Count NO_COUNT = new Count(0, 0, 0, 0, 0);
+    private static final Count NO_COUNT = new Count(0, 0, 0, 0, 0, 0);
 
     private final IntUnaryOperator meter;
     private final LongSupplier clock;
@@ -84,15 +86,19 @@ public final class PoolReserve {
         if (last.validNanos() == 0 || clock.getAsLong() - last.at() >= last.validNanos()) {
             return Room.UNKNOWN;
         }
-        if (last.available() - calls > (expectedSlow ? reserve() : reserve() / 2)) {
+        if (fits(expectedSlow)) {
             return Room.ENOUGH;
         }
         return last.misses() > 0 ? Room.NONE : Room.UNKNOWN;
     }
 
-    /** Whether the counts keep finding too few connections for a further slow call. Does not block. */
-    synchronized boolean isShort() {
-        return last.misses() >= MISSES_OF_A_SHORTAGE && last.available() - calls <= reserve();
+    /** Whether the counts keep finding too few connections for a further call. Does not block. */
+    synchronized boolean isShort(boolean expectedSlow) {
+        return last.misses() >= MISSES_OF_A_SHORTAGE && !fits(expectedSlow);
+    }
+
+    private boolean fits(boolean expectedSlow) {
+        return last.available() - calls > (expectedSlow ? reserve() : reserve() / 2);
     }
 
     private int reserve() {

@@ -141,6 +141,34 @@ class CallAdmissionTest {
     }
 
     @Test
+    void soundEventsPassHangingOnesThatHaveTakenTheShareOfThePool() {
+        size = 5;
+        channel(true);
+        fill(billing, NEW_COPY, "", 6);
+        succeed();
+        assertThat(fill(billing, RETRY, "", 60)).hasSize(1);
+        running.forEach(ConsumerTurn::stuck);
+
+        assertThat(billing.stoppingCalls()).isZero();
+        assertThat(fill(billing, NEW_COPY, "", 60)).containsExactly(0);
+        running.forEach(ConsumerTurn::stuck);
+        assertThat(billing.stoppingCalls()).isEqualTo(4);
+    }
+
+    @Test
+    void oneCountThatABusyMachineCutsShortStopsNoCall() {
+        size = 5;
+        channel(false);
+        fill(billing, EVENT, "a", 100);
+        now += Duration.ofMinutes(1).toNanos();
+        size = 3;
+
+        assertThat(ask(EVENT, "b")).isEqualTo(Answer.BEGIN);
+        now += Duration.ofMinutes(1).toNanos();
+        assertThat(ask(EVENT, "b")).isEqualTo(Answer.POSTPONE);
+    }
+
+    @Test
     void aCallThatEndsReturnsItsConnectionOnce() {
         size = 5;
         channel(false);

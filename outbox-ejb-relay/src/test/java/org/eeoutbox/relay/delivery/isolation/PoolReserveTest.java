@@ -102,7 +102,7 @@ class PoolReserveTest {
         }
 
         assertThat(reserve.room(true)).isEqualTo(Room.NONE);
-        assertThat(reserve.isShort()).isEqualTo(shortage);
+        assertThat(reserve.isShort(true)).isEqualTo(shortage);
     }
 
     @Test
