@@ -82,7 +82,7 @@ public final class CopyDelivery extends Delivery {
         return ParkedCopy.tenant(copy).or(() -> TenantNames.of(copy));
     }
 
-    private static CallSubject.Kind kindOf(Claimed copy) {
+    static CallSubject.Kind kindOf(Claimed copy) {
         String error = copy.errorKind().orElse("");
         if (copy.attempts() > 0
                 || copy.isReplay()

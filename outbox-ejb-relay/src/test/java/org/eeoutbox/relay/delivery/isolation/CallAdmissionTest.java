@@ -86,6 +86,18 @@ class CallAdmissionTest {
     }
 
     @Test
+    void aNewEventWaitsForACatchUpAndIsParkedBehindRetries() {
+        for (CallSubject.Kind ahead : List.of(NEW_COPY, RETRY)) {
+            running.clear();
+            channel(true);
+            billing.stall(turn(billing, RETRY, "").subject, "hangs for", 0);
+            fill(billing, ahead, "", 1);
+
+            assertThat(ask(EVENT, "")).isEqualTo(ahead == RETRY ? Answer.PARK : Answer.WAIT);
+        }
+    }
+
+    @Test
     void aSuccessEndsTheBackOff() {
         channel(true);
         fill(billing, RETRY, "", 30);

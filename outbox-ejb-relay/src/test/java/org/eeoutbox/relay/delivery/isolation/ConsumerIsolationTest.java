@@ -263,6 +263,31 @@ class ConsumerIsolationTest {
     }
 
     @Test
+    void onlyASlowSuccessIsRemembered() {
+        billing.succeeded(of(EVENT, "quick"), MILLI);
+        billing.succeeded(of(EVENT, "slow"), 6 * SECOND);
+
+        assertThat(billing.find("quick")).isNull();
+        assertThat(billing.isOverdue("slow", 6 * SECOND)).isFalse();
+    }
+
+    @Test
+    void aProbeThatIsADuplicateIsFollowedByAnotherAtOnce() {
+        billing = with(false, new IsolationSettings(Optional.empty(), true));
+        IntStream.range(0, 6).forEach(order -> billing.countFailure(of(EVENT, "", order), false, 0));
+        clock.addAndGet(SECOND);
+        ConsumerTurn probe = new ConsumerTurn(billing, of(RETRY, "", "duplicate"));
+        assertThat(probe.enter(false)).isNull();
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.CIRCUIT_OPEN);
+
+        probe.called(MILLI, true);
+        probe.succeeded();
+
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.BEGIN);
+        assertThat(billing.isCircuitOpen()).isTrue();
+    }
+
+    @Test
     void namesOfTenantsCannotFillTheMemory() {
         failSlowly("first");
         billing.succeeded(of(EVENT, "well"), MILLI);

@@ -97,6 +97,25 @@ class SoundEventsTest extends SickConsumerCase {
     }
 
     @Test
+    void retriesThatWaitForTheBreakerAreNotRewritten() {
+        SickConsumers.service = (event, metadata) -> {
+            throw new IllegalStateException("The tax service is down.");
+        };
+        nodes.start();
+        List<String> all = aggregates("a", 40);
+        fire("orders", all, 1);
+        eventually()
+                .until(() -> CALLS.containsAll(events(all, 1))
+                        && waiting("id", "reason = 'retry'").size() == all.size());
+        int calls = CALLS.size();
+        Effects.update("UPDATE outbox_waiting SET error = 'untouched'");
+
+        passTimeUntil(Duration.ofMillis(200), () -> CALLS.size() >= calls + 3);
+
+        assertThat(waiting("id", "error = 'untouched'")).hasSizeGreaterThan(all.size() / 2);
+    }
+
+    @Test
     void readsThatStickForLongerThanTheTimeoutLeaveAThreadForTheRecovery() {
         SickConsumers.service = (event, metadata) -> answer.acquireUninterruptibly();
         Nodes.Node node = nodes.start();
