@@ -43,9 +43,17 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
     List<Finding> run(Overview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         Optional<Set<String>> offered = offered();
-        Set<String> local = localChannels();
+        List<SubscriptionTable.Row> consumers = consumers();
+        Set<String> local = localChannels(consumers);
         for (ChannelStatus channel : overview.channels()) {
-            if (!lagsOnlyWithItsChannel(channel)) {
+            if (isPausedBrokerConsumer(channel, consumers)) {
+                findings.add(
+                        new Finding(
+                                Finding.Severity.ADVICE,
+                                about(channel.name()) + channel.reason(),
+                                "Once the cause is gone, run 'outboxctl resume' with --consumer."
+                                        + " Until then, watch the broker's retention, or with on-failure=park the database's disk."));
+            } else if (!lagsOnlyWithItsChannel(channel)) {
                 state(channel, offered, local.contains(channel.name())).ifPresent(findings::add);
             }
         }
@@ -80,17 +88,32 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                 .collect(Collectors.toSet()));
     }
 
-    /** The channels that are known to have no broker. */
-    private Set<String> localChannels() throws SQLException {
+    private List<SubscriptionTable.Row> consumers() throws SQLException {
         if (!Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION)
                 || !diagnostics.isGranted(sql, "SELECT", "outbox_subscription")) {
-            return Set.of();
+            return List.of();
         }
-        return new SubscriptionTable(sql)
-                .all().stream()
-                        .filter(row -> row.running() && row.subscription().local())
-                        .map(row -> row.subscription().channel())
-                        .collect(Collectors.toSet());
+        return new SubscriptionTable(sql).all();
+    }
+
+    /** Whether that pause is the only finding. It stops no publishing, so it must not fail a deployment's check. */
+    private boolean isPausedBrokerConsumer(ChannelStatus channel, List<SubscriptionTable.Row> consumers)
+            throws SQLException {
+        return channel.state() == ChannelStatus.State.PAUSED
+                && channel.quarantined().value() == 0
+                && consumers.stream()
+                        .anyMatch(row -> !row.subscription().local()
+                                && row.stoppedChannels().contains(channel.name()))
+                && !sql.exists(
+                        "SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel.name());
+    }
+
+    /** The channels that are known to have no broker. */
+    private static Set<String> localChannels(List<SubscriptionTable.Row> consumers) {
+        return consumers.stream()
+                .filter(row -> row.running() && row.subscription().local())
+                .map(row -> row.subscription().channel())
+                .collect(Collectors.toSet());
     }
 
     /** Nothing is wrong with such a consumer, so only its channel gets a finding. */

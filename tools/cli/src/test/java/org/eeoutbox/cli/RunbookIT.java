@@ -181,6 +181,18 @@ class RunbookIT {
     }
 
     @Test
+    void doctorPassesWhileABrokersConsumerIsPaused() throws SQLException {
+        database.sql("INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
+                + " VALUES ('payments', 'billing', FALSE, FALSE, now())");
+        database.asOwner("pause", "payments", "--consumer", "billing", "--reason", "maintenance");
+
+        Answer doctor = database.outboxctl(OPERATOR, "doctor");
+
+        assertThat(doctor.out()).containsPattern("advice +unread: .*maintenance");
+        assertThat(doctor.exitCode()).as(doctor.out()).isZero();
+    }
+
+    @Test
     @DisplayName("A consumer is stopped")
     void theStatusHasWhatTheNodeHasStoredWithItsReservation() throws SQLException {
         String report = "The consumer is stopped by 10 calls that do not return.";

@@ -10,10 +10,13 @@ import java.util.UUID;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.Schema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What status and doctor say while billing is sick or paused. It shares the local channel orders with shipping, and both park. */
 @Tag("smoke")
@@ -200,6 +203,39 @@ class SickConsumerStatusTest {
 
         run("resume orders --consumer billing --reason back");
         assertThat(run("status").out()).doesNotContain("billing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doctorOnlyAdvisesOnThePauseOfABrokersConsumer(boolean parks) throws SQLException {
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE, parks = ?", parks);
+        if (!parks) {
+            sql.update("DELETE FROM outbox_channel WHERE channel <> 'orders'");
+        }
+        run("pause orders --consumer billing --reason outage");
+
+        Answer doctor = run("doctor");
+
+        assertThat(doctor.out()).containsPattern("advice +unread: .*'billing' was paused");
+        assertThat(doctor.out()).doesNotContainPattern("(warning|error) +unread");
+    }
+
+    @Test
+    void doctorStillWarnsOfOtherPausesAndOfAPausedConsumersQuarantine() throws SQLException {
+        String warning = "warning +unread: Channel 'orders@billing'";
+        run("pause orders --consumer billing --reason outage");
+        assertThat(run("doctor").out()).as("a local consumer").containsPattern(warning);
+
+        sql.update("UPDATE outbox_subscription SET is_local = FALSE");
+        run("pause orders@billing --reason outage");
+        assertThat(run("doctor").out()).as("a channel").containsPattern(warning);
+
+        run("resume orders@billing --reason back");
+        pending(BILLING, 1, 0);
+        sql.update("INSERT INTO outbox_quarantine (" + Schema.EVENT_COLUMNS
+                + ", quarantined_at, attempts, error_kind, error)" + " SELECT " + Schema.EVENT_COLUMNS
+                + ", NOW(), 1, 'Down', 'down' FROM outbox_event");
+        assertThat(run("doctor").out()).as("a quarantined event").containsPattern(warning);
     }
 
     @Test
