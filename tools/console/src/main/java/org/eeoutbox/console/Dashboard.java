@@ -1,6 +1,8 @@
 package org.eeoutbox.console;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +32,9 @@ import org.eeoutbox.operations.Count;
 record Dashboard(
         List<Group> groups, Count quarantined, int troubled, List<ConsumerPause> pauses, List<SlowCall> slowCalls) {
 
+    /** From this age on, a status describes its backlog. */
+    private static final Duration BACKLOG_AGE = Duration.ofSeconds(10);
+
     /**
      * A channel and its consumers.
      *
@@ -48,7 +53,34 @@ record Dashboard(
             boolean behind,
             boolean stalled,
             boolean held,
-            boolean anyPaused) {}
+            boolean anyPaused) {
+
+        Urgency urgency() {
+            List<Channel> stored = new ArrayList<>();
+            own.ifPresent(stored::add);
+            rows.forEach(row -> row.own().ifPresent(stored::add));
+            if (stalled || stored.stream().anyMatch(Dashboard::isFailing)) {
+                return Urgency.FAILING;
+            }
+            if (anyPaused || stored.stream().anyMatch(Dashboard::isDelayed)) {
+                return Urgency.DELAYED;
+            }
+            return Urgency.NONE;
+        }
+
+        /** Whether the badges say it all. A status may explain why events wait although it is OK. */
+        boolean isBrief() {
+            return urgency() == Urgency.NONE
+                    && (counts.isEmpty() || counts.get().waiting().value() == 0);
+        }
+    }
+
+    /** The order of the channels on the page. */
+    enum Urgency {
+        FAILING,
+        DELAYED,
+        NONE
+    }
 
     /**
      * A consumer.
@@ -121,6 +153,7 @@ record Dashboard(
                     stopped && anyPaused && !overview.pausedChannels().contains(channel),
                     anyPaused));
         });
+        groups.sort(Comparator.comparing(Group::urgency));
         return new Dashboard(
                 groups,
                 Counts.sum(overview.channels(), ChannelStatus::quarantined),
@@ -157,6 +190,18 @@ record Dashboard(
         consumers.forEach((parking, parts) -> channels.computeIfAbsent(parts.channel(), name -> new TreeMap<>())
                 .put(parking, parts.consumer()));
         return channels;
+    }
+
+    private static boolean isFailing(Channel channel) {
+        return channel.status().quarantined().value() > 0
+                || channel.status().state() == State.UNSERVED
+                || channel.node().flatMap(RelayStatus.Channel::problem).isPresent();
+    }
+
+    private static boolean isDelayed(Channel channel) {
+        ChannelStatus status = channel.status();
+        return needsAttention(channel)
+                || (status.state() == State.OK && status.lag().compareTo(BACKLOG_AGE) >= 0);
     }
 
     private static boolean needsAttention(Channel channel) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
  * {@code name.label}, {@code channel.parking}, {@code channel.filter}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
- * and {@code event.failed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
+ * and {@code event.failed}, {@code group.brief}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -141,6 +141,8 @@ final class Templates {
                 return (value, key) -> ((EventInfo) value).hasFailed();
             } else if (context instanceof EventInfo && name.equals("plainId")) {
                 return (value, key) -> ((EventInfo) value).plainAggregateId();
+            } else if (context instanceof Dashboard.Group && name.equals("brief")) {
+                return (value, key) -> ((Dashboard.Group) value).isBrief();
             } else if (context instanceof List<?> && name.equals("size")) {
                 return (value, key) -> ((List<?>) value).size();
             } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {

@@ -5,14 +5,17 @@ const REFRESH_MILLIS = 5000;
 const TIMEOUT_MILLIS = 30000;
 const SAMPLES = 60;
 const HEIGHT = 140;
-const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980", "#1098ad"];
+const COLORS = ["#5c7cfa", "#12a58a", "#e8890c", "#c255d6", "#e64980"];
+const GREY = "#868e96";
 
 const byId = (id) => document.getElementById(id);
 const theme = (name) => () => getComputedStyle(document.body).getPropertyValue(name);
 const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 19);
 // A consumer's parked events are on a channel named like orders@billing.
 const title = ({ name }) => name.replace("@", " › ");
+const peak = (values) => Math.max(0, ...(values ?? []));
 const charts = new Map();
+const colors = new Map();
 // The tables keep no history of the oldest pending event's age, so this page collects it: time -> channel -> seconds.
 const pendingAges = new Map();
 
@@ -30,7 +33,7 @@ function createChart(element, lines, data) {
         label,
         dash,
         stroke: color,
-        fill: dash ? undefined : `${color}22`,
+        fill: dash || lines.length > 2 ? undefined : `${color}22`,
         width: 2,
         spanGaps: Boolean(dash),
         // A value between two gaps has no line.
@@ -44,7 +47,7 @@ function createChart(element, lines, data) {
 
 function plot(id, times, lines) {
   const data = [times, ...lines.map((line) => line.values)];
-  const labels = JSON.stringify(lines.map((line) => line.label));
+  const labels = JSON.stringify(lines.map((line) => [line.label, line.color]));
   const existing = charts.get(id);
   if (existing?.labels === labels) {
     existing.chart.setData(data);
@@ -55,28 +58,60 @@ function plot(id, times, lines) {
   charts.get(id).chart.setLegend({ idx: null });
 }
 
+// A channel keeps its colour for as long as it has a line of its own.
+function assignColors(labels) {
+  [...colors.keys()].filter((label) => !labels.includes(label)).forEach((label) => colors.delete(label));
+  const free = COLORS.filter((color) => ![...colors.values()].includes(color));
+  labels.filter((label) => !colors.has(label)).forEach((label) => colors.set(label, free.shift()));
+}
+
+// The highest value at each time. A sum would flatten the other lines, and a mean would hide one slow channel.
+function highest(series) {
+  return series[0].map((_, index) => {
+    const known = series.map((values) => values[index]).filter((value) => value != null);
+    return known.length ? peak(known) : null;
+  });
+}
+
 function draw(data) {
   const overview = JSON.parse(data.overview);
   const lags = JSON.parse(data.lags);
-  const channels = overview.channels.map((channel, index) => ({ ...channel, color: COLORS[index % COLORS.length] }));
-  const relayed = channels.filter((channel) => channel.node);
+  const relayed = overview.channels.filter((channel) => channel.node);
   const end = Math.floor(Date.parse(relayed[0]?.node.samples.at(-1).at ?? overview.at) / REFRESH_MILLIS);
   const times = Array.from({ length: SAMPLES }, (_, index) => ((end - SAMPLES + 1 + index) * REFRESH_MILLIS) / 1000);
-  pendingAges.set(times.at(-1), new Map(channels.map(({ status }) => [status.name, status.lag])));
+  pendingAges.set(times.at(-1), new Map(overview.channels.map(({ status }) => [status.name, status.lag])));
   [...pendingAges.keys()].filter((time) => time < times[0]).forEach((time) => pendingAges.delete(time));
 
-  // Most consumers have no parked events, and would fill the legend with flat lines.
-  const shown = relayed.filter(({ status, node }) => !status.name.includes("@") || node.samples.some((sample) => sample.perSecond));
-  const rates = shown.map(({ status, node, color }) => ({ label: title(status), color, values: node.samples.map((sample) => sample.perSecond) }));
-  const acked = shown.map(({ status, color }) => ({ label: title(status), color, gaps: true, values: lags[status.name].map(({ lag }) => lag ?? null) }));
-  const pending = channels.map(({ status, color }) => ({
-    label: `${title(status)}, pending`,
-    color,
-    dash: [5, 5],
-    values: times.map((time) => pendingAges.get(time)?.get(status.name) ?? null),
-  }));
-  plot("throughput", times, rates);
-  plot("lag", times, [...acked, ...pending.filter((line) => line.values.some(Boolean))]);
+  const ranked = overview.channels
+    .map(({ status, node }) => {
+      // Most consumers have no parked events, and would fill the legend with flat lines.
+      const active = node && (!status.name.includes("@") || node.samples.some((sample) => sample.perSecond));
+      const ages = times.map((time) => pendingAges.get(time)?.get(status.name) ?? null);
+      return {
+        label: title(status),
+        troubled: Boolean(node?.problem) || !["ok", "external"].includes(status.state),
+        rates: active ? node.samples.map((sample) => sample.perSecond) : null,
+        acked: active ? lags[status.name].map(({ lag }) => lag ?? null) : null,
+        pending: ages.some(Boolean) ? ages : null,
+      };
+    })
+    .filter(({ rates, pending }) => rates || pending)
+    .sort((a, b) => b.troubled - a.troubled || peak(b.rates) - peak(a.rates));
+  const named = ranked.length > COLORS.length ? ranked.slice(0, COLORS.length - 1) : ranked;
+  const others = ranked.slice(named.length);
+  assignColors(named.map(({ label }) => label));
+
+  const lines = (figure, style = {}, suffix = "") => {
+    const own = named.filter((channel) => channel[figure]);
+    const rest = others.map((channel) => channel[figure]).filter(Boolean);
+    const all = own.map((channel) => ({ ...style, label: channel.label + suffix, color: colors.get(channel.label), values: channel[figure] }));
+    if (rest.length) {
+      all.push({ ...style, label: `${others.length} others${suffix || ", highest"}`, color: GREY, values: highest(rest) });
+    }
+    return all;
+  };
+  plot("throughput", times, lines("rates"));
+  plot("lag", times, [...lines("acked", { gaps: true }), ...lines("pending", { dash: [5, 5] }, ", pending")]);
 }
 
 // Keeps the focus, and how far the tables are scrolled.
