@@ -44,6 +44,10 @@ final class SqlDump {
             if (dump.hasVersion(7)) {
                 dump.rows("outbox_subscription");
             }
+            if (dump.hasVersion(8)) {
+                dump.rows("outbox_node");
+                dump.rows("outbox_call");
+            }
             // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
             if (!database.equals("mysql")) {
                 dump.position();

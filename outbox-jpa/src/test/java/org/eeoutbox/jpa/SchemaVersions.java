@@ -32,7 +32,7 @@ public final class SchemaVersions {
         }
     }
 
-    /** Removes what v7.sql adds. */
+    /** Removes what v7.sql and v8.sql add. */
     private static void undoSeventh(DataSource source, TableNames names) throws SQLException {
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
@@ -46,7 +46,9 @@ public final class SchemaVersions {
             sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
             sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
             sql.execute("DROP TABLE outbox_subscription");
-            sql.execute("DELETE FROM outbox_schema WHERE version = 7");
+            sql.execute("DROP TABLE outbox_node");
+            sql.execute("DROP TABLE outbox_call");
+            sql.execute("DELETE FROM outbox_schema WHERE version IN (7, 8)");
         }
     }
 

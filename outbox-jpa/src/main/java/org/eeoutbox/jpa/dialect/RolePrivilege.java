@@ -57,6 +57,7 @@ public record RolePrivilege(
     String feature() {
         return switch (relation) {
             case "outbox_subscription" -> "pausing a consumer";
+            case "outbox_node", "outbox_call" -> "detecting events that crash a node";
             case "outbox_waiting" -> "cancelling a scheduled event";
             default -> "reprocessing";
         };

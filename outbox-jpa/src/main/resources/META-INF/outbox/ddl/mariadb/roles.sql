@@ -92,4 +92,16 @@ EXECUTE next_grant;
 SET @next_grant = IF(@has_subscriptions, 'GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator', 'DO 0');
 PREPARE next_grant FROM @next_grant;
 EXECUTE next_grant;
+
+-- For detecting events that crash a node, from schema version 8.
+SET @has_nodes = (SELECT COUNT(*) FROM outbox_schema WHERE version = 8);
+SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_call TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_nodes, 'GRANT SHOW VIEW ON outbox_call TO outbox_application', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
 DEALLOCATE PREPARE next_grant;

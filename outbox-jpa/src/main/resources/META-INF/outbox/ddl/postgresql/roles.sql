@@ -76,6 +76,13 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- For detecting events that crash a node.
+DO $$ BEGIN
+  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 8) THEN
+    GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node, outbox_call TO outbox_relay;
+  END IF;
+END $$;
+
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
 -- outboxctl doctor checks each GRANT that begins a line, so these are not indented.

@@ -31,6 +31,9 @@ final class Doctor {
         List<Finding> run() throws SQLException;
     }
 
+    /** Later versions are only advised, so that a new outboxctl does not fail a check that the same tables have passed. */
+    private static final int EXPECTED_VERSION = 7;
+
     private final Dialect dialect;
     private final Diagnostics diagnostics;
     private final TableNames names;
@@ -108,7 +111,8 @@ final class Doctor {
         int version = rows.version();
         return version >= scripts.latest()
                 ? List.of()
-                : List.of(Finding.warning(
+                : List.of(new Finding(
+                        version < EXPECTED_VERSION ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
                         "The tables have schema version " + version + "; some features need " + scripts.latest() + ".",
                         "Run 'outboxctl schema migrate' as the owner of the schema."));
     }

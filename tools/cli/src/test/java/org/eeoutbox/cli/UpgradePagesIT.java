@@ -79,10 +79,18 @@ class UpgradePagesIT {
         // Release 7 has the same scripts as release 6.
         install("fa31292d", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
         open(NEWEST);
+        Answer oldTables = database.outboxctl(OPERATOR, "doctor");
+        assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
         UUID pending = shop.fire("1", "{}");
 
+        run(DBA);
         shop.drain();
-        run(OPERATOR);
+        Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
+        assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
+        assertThat(oldRoles.out()).contains("outbox_call");
+        database.sql(DBA, roles());
+        database.sql(APPLICATION, "DELETE FROM outbox_node; DELETE FROM outbox_call");
+        assertThat(run(OPERATOR)).doesNotContain("outbox_call", "some features need");
 
         assertThat(shop.published()).containsExactly(pending);
         assertThat(blocks).as("blocks that the test did not run").isEmpty();

@@ -64,11 +64,11 @@ class ReloadTest extends EmbeddedConsole {
 
     @Test
     void aRepeatedReprocessIsRecognisedOnTablesOfVersionSix() {
-        TABLES.sql("DELETE FROM outbox_schema WHERE version = 7");
+        TABLES.sql("DELETE FROM outbox_schema WHERE version >= 7");
         try {
             assertReloadDoesNothingAfter("SELECT 1");
         } finally {
-            TABLES.sql("INSERT INTO outbox_schema (version) VALUES (7)");
+            TABLES.sql("INSERT INTO outbox_schema (version) VALUES (7), (8)");
         }
     }
 

@@ -48,7 +48,9 @@ final class Tables {
             "inbox",
             "inbox_sequence",
             "consumer",
-            "subscription");
+            "subscription",
+            "node",
+            "call");
 
     private interface Mapper<T> {
         T map(ResultSet row) throws SQLException;

@@ -80,6 +80,8 @@ abstract class Deployed {
                 "aggregate",
                 "consumer",
                 "subscription",
+                "node",
+                "call",
                 "shard",
                 "channel")) {
             database.execute("DELETE FROM outbox_" + table);
