@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
@@ -16,7 +17,7 @@ import jakarta.json.bind.adapter.JsonbAdapter;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import org.eeoutbox.OutboxPayloadException;
+import java.util.List;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ abstract class JsonNodeAdapter<T extends JsonNode> implements JsonbAdapter<T, Js
     /** Created on first use, since most applications that see Jackson fire no node. */
     private static final class Writing {
         static final ObjectMapper MAPPER = new ObjectMapper();
+        static final PayloadInspector WARNINGS = new PayloadInspector(true, false);
     }
 
     private final Class<T> type;
@@ -52,13 +54,41 @@ abstract class JsonNodeAdapter<T extends JsonNode> implements JsonbAdapter<T, Js
         if (node == null || node.isMissingNode()) {
             return JsonValue.NULL;
         }
-        try (JsonReader reader = JsonProviders.reader(new StringReader(Writing.MAPPER.writeValueAsString(node)))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader(text(node)))) {
             return reader.readValue();
+        }
+    }
+
+    private static String text(JsonNode node) {
+        try {
+            return Writing.MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            throw new OutboxPayloadException(
-                    "A JsonNode holds a value that is not plain JSON, as after putPOJO. Convert it with"
-                            + " ObjectMapper.valueToTree, or add outbox-jackson.",
-                    e);
+            return writable(node).toString();
+        }
+    }
+
+    /** A copy with null for each object that Jackson cannot write. Throwing would fail transactions whose consumers never read it. */
+    private static JsonNode writable(JsonNode node) {
+        if (node.isObject()) {
+            ObjectNode copy = NODES.objectNode();
+            node.fieldNames().forEachRemaining(name -> copy.replace(name, writable(node.get(name))));
+            return copy;
+        }
+        if (node.isArray()) {
+            ArrayNode copy = NODES.arrayNode();
+            node.forEach(element -> copy.add(writable(element)));
+            return copy;
+        }
+        try {
+            Writing.MAPPER.writeValueAsString(node);
+            return node;
+        } catch (JsonProcessingException e) {
+            Object value = node instanceof POJONode pojo ? pojo.getPojo() : node;
+            Writing.WARNINGS.warn(
+                    List.of(
+                            "A JsonNode holds a " + value.getClass().getName()
+                                    + ", which is stored as null. Convert it with ObjectMapper.valueToTree, or add outbox-jackson."));
+            return NODES.nullNode();
         }
     }
 

@@ -80,13 +80,11 @@ public final class JsonbPayloadWriter {
             String problem = "The JSON-B provider is Apache Johnzon, which may omit the content of a"
                     + " JsonNode in a container or an Object property of "
                     + type.getName() + ". Declare a JsonNode property, or add outbox-jackson.";
-            if (needsJohnzon(event)) {
-                inspector.warn(List.of(problem)); // One of Johnzon's annotations may convert or hide the node.
-            } else if (yasson != null) {
+            // One of Johnzon's annotations may convert or hide the node.
+            if (yasson != null && !needsJohnzon(event)) {
                 return yasson.write(event);
-            } else {
-                throw new OutboxPayloadException(problem);
             }
+            inspector.warn(List.of(problem));
         }
         try {
             return standard.apply(event);

@@ -101,7 +101,8 @@ class JohnzonTest {
     @ValueSource(strings = {"WithNodeInMap", "WithUntypedNode"})
     void aJsonNodeThatJohnzonWouldLoseNeedsYasson(String name) throws Exception {
         assertThat(withYasson.fire(name)).contains("{\"node\":{\"total\":42}}");
-        assertThatThrownBy(() -> alone.fire(name)).hasMessageContainingAll(name, "outbox-jackson");
+        alone.fire(name);
+        assertThat(warnings).anySatisfy(line -> assertThat(line).contains(name, "outbox-jackson"));
     }
 
     @Test

@@ -179,9 +179,12 @@ class JsonNodeTest {
     }
 
     @Test
-    void anObjectThatNeedsAMapperIsRefusedWithTheFix() {
-        assertThatThrownBy(() -> fire(new Exported(total.putPOJO("at", Instant.EPOCH))))
-                .hasMessageContainingAll("Exported", "outbox-jackson");
+    void anObjectThatNeedsAMapperDoesNotFailTheTransaction() {
+        total.putArray("at").add(1).addPOJO(Instant.EPOCH);
+
+        assertThat(serializer.serialize(new Exported(total)))
+                .asString(UTF_8)
+                .contains("{\"total\":42,\"at\":[1,null]}");
     }
 
     @Test
