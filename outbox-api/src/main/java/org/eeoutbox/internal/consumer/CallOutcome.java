@@ -1,6 +1,7 @@
 package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -22,11 +23,13 @@ public final class CallOutcome {
     private final Method method;
     private final Predicate<Throwable> rollsBack;
     private final @Nullable AbortPolicy abortPolicy;
+    private final @Nullable Duration timeout;
     private @Nullable Throwable failure;
     private @Nullable Throwable inboxFailure;
     private @Nullable AtomicBoolean committed;
     private boolean ended;
     private volatile boolean ignored;
+    private volatile boolean rolledBackEarly;
     private volatile @Nullable SharedTransaction shared;
 
     /**
@@ -35,7 +38,7 @@ public final class CallOutcome {
      * @param method the consumer
      */
     public CallOutcome(Method method) {
-        this(method, thrown -> false, null);
+        this(method, thrown -> false, null, null);
     }
 
     /**
@@ -44,11 +47,26 @@ public final class CallOutcome {
      * @param method the consumer
      * @param rollsBack selects the exceptions after which the transaction must not commit, whatever the method declares
      * @param abortPolicy the channel's
+     * @param timeout the channel's, if it has one
      */
-    public CallOutcome(Method method, Predicate<Throwable> rollsBack, @Nullable AbortPolicy abortPolicy) {
+    public CallOutcome(
+            Method method,
+            Predicate<Throwable> rollsBack,
+            @Nullable AbortPolicy abortPolicy,
+            @Nullable Duration timeout) {
         this.method = method;
         this.rollsBack = rollsBack;
         this.abortPolicy = abortPolicy;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Finds how long the call may take.
+     *
+     * @return empty if it has no limit
+     */
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
     }
 
     /**
@@ -101,6 +119,20 @@ public final class CallOutcome {
         AtomicBoolean current = new AtomicBoolean();
         committed = current;
         return () -> current.set(true);
+    }
+
+    /** Notes that the server has rolled the transaction back while the method ran. */
+    public void noteEarlyRollback() {
+        rolledBackEarly = true;
+    }
+
+    /**
+     * Tells a transaction's timeout from other failures.
+     *
+     * @return whether {@link #noteEarlyRollback} was called
+     */
+    public boolean isRolledBackEarly() {
+        return rolledBackEarly;
     }
 
     /**

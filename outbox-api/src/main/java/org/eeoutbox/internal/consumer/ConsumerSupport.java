@@ -2,14 +2,17 @@ package org.eeoutbox.internal.consumer;
 
 import java.lang.reflect.Type;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the delivery to consumers needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
 @NullMarked
@@ -122,6 +125,24 @@ public interface ConsumerSupport {
      * @return whether there was one
      */
     boolean resetTransaction();
+
+    /**
+     * Keeps the server from ending this thread's next transactions before a call times out. {@link #resetTransaction} undoes it.
+     *
+     * @param timeout that of the call
+     */
+    default void extendTransactions(Duration timeout) {}
+
+    /**
+     * Runs a call in the thread's transaction, or in a new one.
+     *
+     * @param call any exception of it causes a rollback
+     * @return its result
+     * @throws Exception if the call or the commit fails
+     */
+    default @Nullable Object inTransaction(Callable<@Nullable Object> call) throws Exception {
+        return call.call();
+    }
 
     /**
      * Runs a batch in a new transaction. Whatever the batch throws rolls that back, and is thrown here.

@@ -55,7 +55,8 @@ record ConsumerBean(
         AtomicBoolean unchecked) {
 
     /** What every call needs to know of the method's declaration, read once. */
-    record Traits(String name, boolean idempotent, boolean acksManually, boolean hasFallback) {}
+    record Traits(
+            String name, boolean idempotent, boolean acksManually, boolean hasFallback, boolean needsTransaction) {}
 
     /** An EJB, and a bean that hides its class with {@code @Typed}, is called through one of its types that has the method. */
     static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
@@ -73,7 +74,8 @@ record ConsumerBean(
                 consumer.name(),
                 consumer.idempotentName().isPresent(),
                 consumer.acksManually(),
-                signature.hasFaultTolerance("Fallback"));
+                signature.hasFaultTolerance("Fallback"),
+                consumer.needsTransaction());
         Type type = view.map(Map.Entry::getKey).orElse(Object.class);
         if (ejb && bypassesEjbContainer(consumer, type, target)) {
             throw notIntercepted(consumer);
@@ -198,7 +200,10 @@ record ConsumerBean(
             }
             DeliveredMessage message = new DeliveredMessage(payload, traits.name(), outcome);
             @Nullable Object[] arguments = arguments(consumer.takesMessage() ? message : payload, delivery, attempt);
-            Object result = delivery.call(() -> target.invoke(instance, arguments));
+            if (single) {
+                outcome.timeout().ifPresent(support::extendTransactions);
+            }
+            Object result = delivery.call(() -> callTarget(support, instance, arguments));
             if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"
@@ -219,6 +224,19 @@ record ConsumerBean(
             Thread.interrupted();
             Thread.currentThread().setContextClassLoader(loader);
             context.release();
+        }
+    }
+
+    /** Reports a failed commit of the outbox's transaction like one of the method's own. */
+    private @Nullable Object callTarget(ConsumerSupport support, Object instance, @Nullable Object[] arguments)
+            throws ReflectiveOperationException {
+        if (!traits.needsTransaction()) {
+            return target.invoke(instance, arguments);
+        }
+        try {
+            return support.inTransaction(() -> target.invoke(instance, arguments));
+        } catch (Exception e) {
+            throw e instanceof InvocationTargetException thrown ? thrown : new InvocationTargetException(e);
         }
     }
 

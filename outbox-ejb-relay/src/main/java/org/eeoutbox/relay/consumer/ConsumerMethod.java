@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventId;
 import org.eeoutbox.EventMetadata;
@@ -118,10 +119,26 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                         .isEmpty();
     }
 
+    /** Whether its transaction type is {@code MANDATORY}, so that its caller has to begin one. */
+    boolean needsTransaction() {
+        Method own = signature.method();
+        return Stream.<AnnotatedElement>of(own, beanClass(), own.getDeclaringClass())
+                .flatMap(each -> annotation(each, "jakarta.transaction.Transactional")
+                        .or(() -> ejbAnnotation(each, "TransactionAttribute"))
+                        .stream())
+                .findFirst()
+                .filter(text -> text.contains("MANDATORY"))
+                .isPresent();
+    }
+
     /** As text, since the test kit runs without the EJB API. */
     private static Optional<String> ejbAnnotation(AnnotatedElement element, String simpleName) {
+        return annotation(element, "jakarta.ejb." + simpleName);
+    }
+
+    private static Optional<String> annotation(AnnotatedElement element, String name) {
         return Arrays.stream(element.getAnnotations())
-                .filter(each -> each.annotationType().getName().equals("jakarta.ejb." + simpleName))
+                .filter(each -> each.annotationType().getName().equals(name))
                 .map(String::valueOf)
                 .findFirst();
     }

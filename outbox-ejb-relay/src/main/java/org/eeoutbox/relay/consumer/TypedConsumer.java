@@ -145,7 +145,8 @@ public final class TypedConsumer {
         CallOutcome outcome = new CallOutcome(
                 method.consumer().method(),
                 policy::hasRuleFor,
-                channel.settings().abortPolicy());
+                channel.settings().abortPolicy(),
+                channel.settings().timeout().orElse(null));
         return new Call(
                 channel.name(),
                 name,

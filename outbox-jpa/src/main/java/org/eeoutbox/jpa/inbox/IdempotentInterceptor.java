@@ -24,6 +24,7 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
+import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
 import org.eeoutbox.jpa.inbox.transaction.TransactionPropagation;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.spi.InboxCounts.Kind;
@@ -48,6 +49,9 @@ public class IdempotentInterceptor {
 
     @Inject
     private OwnTransaction ownTransaction;
+
+    @Inject
+    private ThreadTransaction transaction;
 
     @Inject
     private Deliveries deliveries;
@@ -140,7 +144,11 @@ public class IdempotentInterceptor {
             outcome.setIgnored(true);
             Inbox.Work<Exception> work = () -> {
                 outcome.setIgnored(false);
-                proceed(call, outcome);
+                try {
+                    proceed(call, outcome);
+                } finally {
+                    transaction.reportRollback(outcome);
+                }
                 outcome.shared().ifPresent(SharedTransaction::flush);
             };
             if (delivery.request().isPresent()) {

@@ -4,9 +4,11 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -33,6 +35,7 @@ import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Lends the inbox's readers, order check and counters to typed consumers. */
 @NullMarked
@@ -146,6 +149,16 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public boolean resetTransaction() {
         return transaction.reset();
+    }
+
+    @Override
+    public void extendTransactions(Duration timeout) {
+        transaction.extend(timeout);
+    }
+
+    @Override
+    public @Nullable Object inTransaction(Callable<@Nullable Object> call) throws Exception {
+        return transaction.require(call);
     }
 
     @Override

@@ -6,8 +6,12 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -19,6 +23,9 @@ public class ThreadTransaction {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
+    /** Lets a call time out before its transaction, which gives the clearer error. */
+    private static final Duration MARGIN = Duration.ofSeconds(30);
+
     @Inject
     @SuppressWarnings("NullAway.Init")
     private HostModule host;
@@ -26,6 +33,10 @@ public class ThreadTransaction {
     @Inject
     @SuppressWarnings("NullAway.Init")
     private Instance<UserTransaction> demarcations;
+
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private OwnTransaction own;
 
     private volatile @Nullable UserTransaction demarcation;
 
@@ -58,20 +69,51 @@ public class ThreadTransaction {
         }
     }
 
+    private UserTransaction demarcation() {
+        UserTransaction user = demarcation;
+        if (user == null) {
+            user = find();
+            demarcation = user;
+        }
+        return user;
+    }
+
+    /** Runs a call in the thread's transaction, or in a new one. */
+    public @Nullable Object require(Callable<@Nullable Object> call) throws Exception {
+        return own.call(() -> Optional.ofNullable(call.call())).orElse(null);
+    }
+
+    /** Lets the thread's next transactions outlast a call's timeout, until {@link #reset}. */
+    public void extend(Duration timeout) {
+        int seconds = (int) Math.min(timeout.plus(MARGIN).toSeconds(), Integer.MAX_VALUE / 1_000);
+        try {
+            if (!PayaraEnlistment.extendTimeout(seconds)) {
+                demarcation().setTransactionTimeout(seconds);
+            }
+        } catch (SystemException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot set the transaction timeout of a consumer's thread.", e);
+        }
+    }
+
+    /** Tells a call if its transaction was rolled back while it ran, as Narayana does at a timeout. */
+    public void reportRollback(CallOutcome call) {
+        int status = host.registry().getTransactionStatus();
+        if (status == Status.STATUS_ROLLEDBACK || status == Status.STATUS_ROLLING_BACK) {
+            call.noteEarlyRollback();
+        }
+    }
+
     /** Rolls back a transaction that a call has left open, and returns whether there was one. Also resets the timeout. */
     public boolean reset() {
         boolean left = exists();
         try {
             PayaraEnlistment.reset();
-            UserTransaction user = demarcation;
-            if (user == null) {
-                user = find();
-                demarcation = user;
-            }
+            UserTransaction user = demarcation();
             if (left) {
                 user.rollback();
             }
             user.setTransactionTimeout(0);
+            PayaraEnlistment.extendTimeout(0);
         } catch (SystemException | RuntimeException e) {
             // A transaction that stays open fails each later call on this thread, so nothing is lost.
             LOG.log(System.Logger.Level.DEBUG, "Cannot reset the transaction of a consumer's thread.", e);

@@ -62,6 +62,7 @@ public class TransactionWatch implements Serializable {
             failed = e instanceof AbortedTransactionException || outcome.rollsBack(e);
             throw e;
         } finally {
+            transaction.reportRollback(outcome);
             if (failed || outcome.failure().isPresent()) {
                 transaction.markForRollback();
             }

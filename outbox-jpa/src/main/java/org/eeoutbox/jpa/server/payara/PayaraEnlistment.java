@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.jpa.wiring.stores.JdbcStores;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,25 @@ public class PayaraEnlistment implements Serializable {
         if (SERVER != null) {
             SERVER.detachEnded();
         }
+    }
+
+    /**
+     * Raises the timeout of the thread's next transactions if they have one, or resets it for 0. The timeout of these servers' {@code UserTransaction}
+     * does not apply to {@code @Transactional}.
+     *
+     * @return false on another server
+     */
+    public static boolean extendTimeout(int seconds) throws SystemException {
+        if (SERVER == null) {
+            return false;
+        }
+        boolean longEnough = seconds > 0
+                && Reflection.tryCall(SERVER.transactions, "getEffectiveTimeout") instanceof Integer current
+                && (current == 0 || current >= seconds);
+        if (!longEnough) {
+            SERVER.transactions.setTransactionTimeout(seconds);
+        }
+        return true;
     }
 
     @AroundInvoke
