@@ -155,4 +155,11 @@ public interface Parking {
      * @param consumers all of the node's
      */
     void report(List<Subscription> consumers);
+
+    /**
+     * Opens the journal of calls in the same tables.
+     *
+     * @return empty if they are too old
+     */
+    Optional<CallJournal> journal();
 }

@@ -107,6 +107,15 @@ public enum ConsumerLog implements LogMessage {
             "The consumer '%s' of channel '%s' gets no more than its %s running calls, since slow calls would otherwise take the pool's last connections. If its calls are meant to be slow, enlarge the pool."),
     STOPPED_BY_CALLS(378, Level.ERROR, "The consumer '%s' of channel '%s' is stopped on this node by %s. %s"),
     NO_LONGER_STOPPED(379, Level.INFO, "The consumer '%s' of channel '%s' is no longer stopped on this node."),
+    CALL_NEVER_ENDED(
+            392,
+            Level.WARNING,
+            "The consumer '%s' (%s) was processing event %s of channel '%s' when its JVM died. It is called %s."),
+    KILLS_JVM(
+            393,
+            Level.ERROR,
+            "The JVM keeps dying while the consumer '%s' (%s) processes event %s of channel '%s', also when that call runs alone. %s."),
+    LIKELY_TIMEOUT(394, Level.WARNING, "The consumer '%s' (%s) could not commit event %s of channel '%s'. %s"),
     STORE_HELD(
             351,
             Level.WARNING,

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +40,8 @@ import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.crash.CrashGuard;
+import org.eeoutbox.relay.delivery.crash.NodeRecord;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.isolation.CallLimits;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
@@ -103,6 +106,7 @@ public final class DeliveryEngine {
     private final FormerChannels former = new FormerChannels();
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
+    private final NodeRecord record;
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -116,7 +120,9 @@ public final class DeliveryEngine {
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.threads = threads;
         this.clock = nanoClock;
-        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true);
+        this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
+        Judge judge =
+                new Judge(registry, routes, () -> stopping, /* repeats= */ true, new CrashGuard(record, Instant.now()));
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
@@ -186,6 +192,13 @@ public final class DeliveryEngine {
                 served.add(offered);
                 consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
             }
+        }
+    }
+
+    /** Reads the pauses, and records that this node runs. To be called at each heartbeat. Blocks while the database does. */
+    public void refresh() {
+        if (pauses.refresh(clock.getAsLong())) {
+            record.refresh();
         }
     }
 
@@ -397,6 +410,7 @@ public final class DeliveryEngine {
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
+            record.stop();
             registry.channels().forEach(ConsumerChannel::close);
         }
     }

@@ -88,15 +88,17 @@ public final class Pauses {
         };
     }
 
-    /** To be called at each heartbeat. Blocks while the database does. The time is in monotonic nanoseconds. */
-    public void refresh(long now) {
-        if (reader.refresh(now) && reporting.tryLock()) {
+    /** To be called at each heartbeat, and returns whether the store has answered. Blocks while the database does. The time is in monotonic nanoseconds. */
+    public boolean refresh(long now) {
+        boolean read = reader.refresh(now);
+        if (read && reporting.tryLock()) {
             try {
                 reportIfDue(now);
             } finally {
                 reporting.unlock();
             }
         }
+        return read;
     }
 
     private void reportIfDue(long now) {

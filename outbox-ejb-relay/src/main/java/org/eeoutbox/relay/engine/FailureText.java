@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.log.Causes;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,8 +15,29 @@ public final class FailureText {
 
     private FailureText() {}
 
-    /** The failure and its root cause, with their messages. */
+    /** Explains the failure that has suppressed it. A wrapper would change the class by which applications classify that failure. */
+    public static final class Hint extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        public Hint(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    /** The {@link Hint} of a failure, if it has one. */
+    public static Optional<String> hintOf(Throwable failure) {
+        return Stream.of(failure.getSuppressed())
+                .filter(Hint.class::isInstance)
+                .findFirst()
+                .map(Throwable::getMessage);
+    }
+
+    /** The failure and its root cause, with their messages, after its hint. */
     public static String withRootCause(Throwable failure) {
+        return hintOf(failure).map(hint -> hint + " ").orElse("") + outerAndRoot(failure);
+    }
+
+    private static String outerAndRoot(Throwable failure) {
         String outer = text(failure);
         String root = text(root(failure));
         return outer.contains(root)

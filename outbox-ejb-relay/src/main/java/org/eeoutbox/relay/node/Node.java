@@ -141,7 +141,7 @@ public final class Node {
     }
 
     private void followPauses() {
-        delivery.ifPresent(engine -> engine.pauses().refresh(runtime.nanoClock().getAsLong()));
+        delivery.ifPresent(DeliveryEngine::refresh);
     }
 
     /** Every store is polled, since an idle one would not notice that its events can go on. */

@@ -17,6 +17,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.Subscription;
@@ -33,6 +34,7 @@ import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
@@ -161,6 +163,13 @@ public final class JdbcParking implements Parking {
             hasPauses = hasPauses || Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION);
             return hasPauses ? Optional.of(new SubscriptionTable(sql).paused()) : Optional.empty();
         });
+    }
+
+    @Override
+    public Optional<CallJournal> journal() {
+        return read(sql -> Migrations.has(sql, JdbcCallJournal.SCHEMA_VERSION))
+                ? Optional.of(new JdbcCallJournal(runner))
+                : Optional.empty();
     }
 
     /** A listed store's tables may not fit while the application runs. That is no fault of an event. */

@@ -17,6 +17,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
@@ -116,7 +117,7 @@ public final class BatchDelivery implements Batcher {
             }
             ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);
             lanes.forEach(lane -> add(lane, consumer, batch, queues));
-            if (batch.size() > 0 && !batch.run(current)) {
+            if (batch.size() > 0 && !run(batch, current)) {
                 report(consumer, batch);
                 if (batch.isWithdrawn()) {
                     return false;
@@ -155,9 +156,19 @@ public final class BatchDelivery implements Batcher {
         return members;
     }
 
-    private static void add(List<Member> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
+    private boolean run(ConsumerBatch batch, Consumer<@Nullable SharedTransaction> current) {
+        Judge judge = channel.judge();
+        return judge.crashes()
+                .unrecorded(judge::isStopping, () -> batch.run(current))
+                .orElse(false);
+    }
+
+    private void add(List<Member> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
         for (Member each : lane) {
-            if (!mayJoin(each, consumer.hold(), queues) || !batch.add(each)) {
+            boolean recorded = channel.judge()
+                    .crashes()
+                    .records(settings.channel(), consumer.name(), each.route().event());
+            if (recorded || !mayJoin(each, consumer.hold(), queues) || !batch.add(each)) {
                 break; // Its successors must not pass it.
             }
         }

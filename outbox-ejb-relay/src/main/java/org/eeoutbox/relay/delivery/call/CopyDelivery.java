@@ -208,7 +208,7 @@ public final class CopyDelivery extends Delivery {
         }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
         Action action = consumer.call(entry, route, subject, request ? Optional.of(row.id()) : Optional.empty(), watch);
-        consumer.logRecovery(entry, event, copy);
+        consumer.log().recovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }
 

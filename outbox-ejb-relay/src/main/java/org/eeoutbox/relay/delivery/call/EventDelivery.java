@@ -139,7 +139,7 @@ final class EventDelivery extends Delivery {
     private Action call(Recipient consumer, Entry entry, Route route, CallSubject.Kind subject, Watch watch) {
         Action action = consumer.call(entry, route, Recipient.subject(subject, route, null), Optional.empty(), watch);
         if (action.is(Action.Type.ACK)) {
-            consumer.logRecovery(entry, route.event(), row());
+            consumer.log().recovery(entry, route.event(), row());
         }
         Hold hold = consumer.hold();
         if (hold == null || !action.is(Action.Type.PARK)) {
@@ -246,7 +246,7 @@ final class EventDelivery extends Delivery {
         }
         Optional<UUID> id = hold.parkFailed(route, copy, original());
         if (id.isPresent() && failure != null) {
-            consumer.logParked(route.event());
+            consumer.log().parked(route.event());
         }
         OutboxMessage stored = copy;
         id.ifPresent(known -> watch.parked(consumer.name(), () -> Hold.isUnchanged(route.parksIn(), known, stored)));

@@ -17,6 +17,7 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.crash.CrashGuard;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
@@ -32,9 +33,17 @@ public final class Judge {
     private final BooleanSupplier stopping;
     private final boolean repeats;
     private final boolean besideBatches;
+    private final CrashGuard crashes;
 
     /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
     public Judge(ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats) {
+        this(consumers, routes, stopping, repeats, CrashGuard.none());
+    }
+
+    /** The same on a node, where the guard judges the calls that never end. */
+    public Judge(
+            ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats, CrashGuard crashes) {
+        this.crashes = crashes;
         this.routes = routes;
         this.support = consumers.support();
         this.stopping = stopping;
@@ -43,7 +52,11 @@ public final class Judge {
                 consumers.channels().stream().anyMatch(each -> each.settings().batchSize() > 1);
     }
 
-    boolean isStopping() {
+    public CrashGuard crashes() {
+        return crashes;
+    }
+
+    public boolean isStopping() {
         return stopping.getAsBoolean();
     }
 
@@ -162,7 +175,7 @@ public final class Judge {
                 .anyMatch(cause -> is(DatabaseError.UNAVAILABLE, cause));
     }
 
-    private boolean is(DatabaseError error, Throwable cause) {
+    boolean is(DatabaseError error, Throwable cause) {
         return cause instanceof SQLException sql && support.classify(sql) == error;
     }
 

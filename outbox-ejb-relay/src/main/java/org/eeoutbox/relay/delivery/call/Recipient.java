@@ -14,11 +14,9 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
-import org.eeoutbox.relay.Recoveries;
 import org.eeoutbox.relay.consumer.Attempt;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
-import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
@@ -47,7 +45,7 @@ public final class Recipient {
     private final Judge judge;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
-    private final Recoveries recoveries;
+    private final CallLog log;
     private final LateFailures lateFailures;
     private volatile boolean paused;
 
@@ -66,7 +64,7 @@ public final class Recipient {
         this.judge = judge;
         this.observers = observers;
         this.limiter = limiter;
-        this.recoveries = new Recoveries(Recoveries.RECOVERED, limiter);
+        this.log = new CallLog(consumer, limiter);
     }
 
     public TypedConsumer consumer() {
@@ -175,10 +173,18 @@ public final class Recipient {
         }
         try {
             entry.calling();
-            return judged(callMethods(selection, route, turn, watch, lateFailure), turn, entry, route, attempt);
+            CallVerdict verdict = guarded(selection, () -> callMethods(selection, route, turn, watch, lateFailure));
+            return judged(verdict, turn, entry, route, attempt);
         } finally {
             turn.leave();
         }
+    }
+
+    private CallVerdict guarded(TypedConsumer.Selection selection, Supplier<CallVerdict> calls) {
+        boolean quarantines = hold != null || consumer.channel().isLocal();
+        return judge.crashes()
+                .run(selection.calls().get(0), quarantines, () -> paused || judge.isStopping(), calls)
+                .orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
     }
 
     private CallVerdict judged(CallVerdict verdict, ConsumerTurn turn, Entry entry, Route route, Attempt attempt) {
@@ -281,9 +287,18 @@ public final class Recipient {
         observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
         long start = isolation.now();
         Optional<Throwable> thrown = call.run(tenant);
-        turn.called(isolation.now() - start, call.outcome().isIgnored());
+        long nanos = isolation.now() - start;
+        turn.called(nanos, call.outcome().isIgnored());
+        thrown.ifPresent(failure -> quietly(() -> explain(call, failure, nanos)));
         endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
         return thrown;
+    }
+
+    private void explain(Call call, Throwable failure, long nanos) {
+        if (FailureText.hintOf(failure).isEmpty()) {
+            LikelyTimeout.of(call, failure, Duration.ofNanos(nanos), judge)
+                    .ifPresent(hint -> failure.addSuppressed(new FailureText.Hint(hint)));
+        }
     }
 
     static void quietly(Runnable observation) {
@@ -296,81 +311,21 @@ public final class Recipient {
 
     private Failure failedBeforeCall(Envelope event, Exception cause) {
         if (cause instanceof TenantException) {
-            logNoTenant(event, cause);
+            log.noTenant(event, cause);
         } else if (!(cause instanceof OutboxOrderException)) {
             consumer.countFailure();
         }
         return judge.classify(consumer.policy(), name(), cause);
     }
 
-    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
     private Failure failed(Call call, Throwable cause) {
-        String method = call.method();
-        Failure failure = judge.classify(consumer.policy(), method, cause);
-        Envelope event = call.event();
-        if (cause instanceof TenantException) {
-            logNoTenant(event, cause);
-        } else if (failure.kind() == CallVerdict.Kind.WAIT) {
-            String reason = FailureText.withRootCause(cause);
-            log(
-                    ConsumerLog.WAITS,
-                    method,
-                    event,
-                    null,
-                    name(),
-                    method,
-                    nameOf(event),
-                    call.channel(),
-                    failure.delay(),
-                    reason);
-        } else {
-            log(ConsumerLog.FAILED, method, event, cause, name(), method, nameOf(event), call.channel());
-        }
+        Failure failure = judge.classify(consumer.policy(), call.method(), cause);
+        log.failed(call, failure);
         return failure;
     }
 
-    private void logNoTenant(Envelope event, Throwable problem) {
-        consumer.countFailure();
-        String channel = consumer.channel().name();
-        boolean unavailable =
-                problem instanceof TenantException known && known.retryAfter().isPresent();
-        log(
-                ConsumerLog.NO_TENANT,
-                channel + unavailable,
-                event,
-                problem.getCause(),
-                name(),
-                nameOf(event),
-                channel,
-                problem.getMessage());
-    }
-
-    void logParked(Envelope event) {
-        String channel = consumer.channel().name();
-        log(ConsumerLog.PARKED, name(), event, null, nameOf(event), channel, name());
-    }
-
-    private void log(
-            ConsumerLog message, String kind, Envelope event, @Nullable Throwable cause, @Nullable Object... parts) {
-        if (message.limited(limiter, kind, cause, parts)) {
-            event.metadata().attribute("id").ifPresent(recoveries::named);
-        }
-    }
-
-    /** Logs a call's success if the consumer had failed on the event. The relay does that for a row that has stored its failure. */
-    void logRecovery(Entry entry, Envelope event, @Nullable LocalRow row) {
-        if (!entry.isDone()) {
-            return;
-        }
-        boolean named =
-                event.metadata().attribute("id").filter(recoveries::forget).isPresent();
-        if ((named || entry.hasFailed()) && (row == null || !row.isRetry())) {
-            recoveries.log(named, nameOf(event), consumer.channel().name(), name());
-        }
-    }
-
-    private String nameOf(Envelope event) {
-        return consumer.channel().settings().nameOf(event);
+    CallLog log() {
+        return log;
     }
 
     /** The method that takes an event; empty also if the event has no type. */

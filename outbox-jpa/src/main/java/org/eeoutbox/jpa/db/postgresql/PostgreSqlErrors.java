@@ -27,6 +27,9 @@ final class PostgreSqlErrors {
                 && !TEMPORARY.matcher(String.valueOf(error.getMessage())).find()) {
             return Optional.of(DatabaseError.DISK_FULL);
         }
+        if (state.equals("25P03") || state.equals("25P04")) {
+            return Optional.of(DatabaseError.TRANSACTION_TIMEOUT);
+        }
         return UNAVAILABLE.matcher(state).matches() ? Optional.of(DatabaseError.UNAVAILABLE) : Optional.empty();
     }
 }

@@ -20,6 +20,7 @@ public final class ProductionDatabase implements AutoCloseable {
     private final DatabaseServer server;
     private final boolean mySql;
     public final Schema schema;
+    public final String nodesUrl;
     public final Database nodes;
     public final DataSource operator;
     public final DataSource eraser;
@@ -42,7 +43,8 @@ public final class ProductionDatabase implements AutoCloseable {
         execute(
                 "CREATE TABLE effect (name varchar(200), id bigint " + id + ")",
                 "GRANT INSERT ON effect TO outbox_application");
-        nodes = new Database(user("shop", "outbox_application, outbox_relay") + parameters);
+        nodesUrl = user("shop", "outbox_application, outbox_relay") + parameters;
+        nodes = new Database(nodesUrl);
         operator = unpooled(user("oncall", "outbox_operator"));
         eraser = unpooled(user("privacy", "outbox_operator, outbox_eraser"));
     }

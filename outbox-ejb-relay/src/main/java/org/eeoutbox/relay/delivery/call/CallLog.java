@@ -1,0 +1,108 @@
+package org.eeoutbox.relay.delivery.call;
+
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.relay.Recoveries;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.TenantException;
+import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.engine.FailureText;
+import org.jspecify.annotations.Nullable;
+
+/** Logs the failures and recoveries of one consumer. Thread-safe. */
+final class CallLog {
+
+    private final TypedConsumer consumer;
+    private final LogLimiter limiter;
+    private final Recoveries recoveries;
+
+    CallLog(TypedConsumer consumer, LogLimiter limiter) {
+        this.consumer = consumer;
+        this.limiter = limiter;
+        this.recoveries = new Recoveries(Recoveries.RECOVERED, limiter);
+    }
+
+    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
+    void failed(Call call, Failure failure) {
+        String method = call.method();
+        Throwable cause = failure.cause();
+        Envelope event = call.event();
+        if (cause instanceof TenantException) {
+            noTenant(event, cause);
+        } else if (failure.kind() == CallVerdict.Kind.WAIT) {
+            String reason = FailureText.withRootCause(cause);
+            log(
+                    ConsumerLog.WAITS,
+                    method,
+                    event,
+                    null,
+                    consumer.name(),
+                    method,
+                    nameOf(event),
+                    call.channel(),
+                    failure.delay(),
+                    reason);
+        } else {
+            log(ConsumerLog.FAILED, method, event, cause, consumer.name(), method, nameOf(event), call.channel());
+            FailureText.hintOf(cause)
+                    .ifPresent(hint -> log(
+                            ConsumerLog.LIKELY_TIMEOUT,
+                            method,
+                            event,
+                            null,
+                            consumer.name(),
+                            method,
+                            nameOf(event),
+                            call.channel(),
+                            hint));
+        }
+    }
+
+    void noTenant(Envelope event, Throwable problem) {
+        consumer.countFailure();
+        String channel = consumer.channel().name();
+        boolean unavailable =
+                problem instanceof TenantException known && known.retryAfter().isPresent();
+        log(
+                ConsumerLog.NO_TENANT,
+                channel + unavailable,
+                event,
+                problem.getCause(),
+                consumer.name(),
+                nameOf(event),
+                channel,
+                problem.getMessage());
+    }
+
+    void parked(Envelope event) {
+        String channel = consumer.channel().name();
+        log(ConsumerLog.PARKED, consumer.name(), event, null, nameOf(event), channel, consumer.name());
+    }
+
+    private void log(
+            ConsumerLog message, String kind, Envelope event, @Nullable Throwable cause, @Nullable Object... parts) {
+        if (message.limited(limiter, kind, cause, parts)) {
+            event.metadata().attribute("id").ifPresent(recoveries::named);
+        }
+    }
+
+    /** Logs a call's success if the consumer had failed on the event. The relay does that for a row that has stored its failure. */
+    void recovery(Entry entry, Envelope event, @Nullable LocalRow row) {
+        if (!entry.isDone()) {
+            return;
+        }
+        boolean named =
+                event.metadata().attribute("id").filter(recoveries::forget).isPresent();
+        if ((named || entry.hasFailed()) && (row == null || !row.isRetry())) {
+            recoveries.log(named, nameOf(event), consumer.channel().name(), consumer.name());
+        }
+    }
+
+    private String nameOf(Envelope event) {
+        return consumer.channel().settings().nameOf(event);
+    }
+}

@@ -1,0 +1,175 @@
+package org.eeoutbox.relay.delivery.crash;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+import static org.eeoutbox.relay.delivery.crash.NodeRecord.attempt;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.delivery.crash.ExclusiveCalls.Ticket;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
+
+/**
+ * Fails the event whose call keeps killing the JVM. Such a call never ends, and so uses no attempt. Thread-safe.
+ *
+ * <p>After an unclean stop, each call with an event from before the node's start is recorded while it runs. An event that has met two further
+ * crashes is called alone. If the JVM dies during that call too, the event fails permanently. Any call that ends clears its event's count.
+ */
+public final class CrashGuard {
+
+    /** Recorded crashes, which the first one is not. */
+    private static final int ALONE_AFTER = 2;
+
+    private static final int FAILS_AFTER = 3;
+
+    private final NodeRecord node;
+    private final Instant started;
+    private final ExclusiveCalls calls;
+    private final Map<List<String>, Long> firstCalls = new ConcurrentHashMap<>();
+    private final Set<UUID> failed = ConcurrentHashMap.newKeySet();
+
+    /** Later events than {@code started} cannot have caused the last crash. */
+    public CrashGuard(NodeRecord node, Instant started) {
+        this.node = node;
+        this.started = started;
+        this.calls = new ExclusiveCalls(node.clock);
+    }
+
+    /** One that records nothing. */
+    public static CrashGuard none() {
+        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Instant.MIN);
+    }
+
+    /** Whether a call with an event would be recorded, which keeps it out of batches. */
+    public boolean records(String channel, String consumer, Envelope event) {
+        if (node.journalIfUnclean() == null) {
+            return false;
+        }
+        long now = node.clock.getAsLong();
+        long first = firstCalls.computeIfAbsent(List.of(channel, consumer), any -> now);
+        return now - first < NodeRecord.PROBATION.toNanos() && !isNew(event);
+    }
+
+    private boolean isNew(Envelope event) {
+        try {
+            return event.metadata()
+                    .attribute("time")
+                    .map(Instant::parse)
+                    .filter(started::isBefore)
+                    .isPresent();
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    /** Runs work that is not recorded, but waits for a call that runs alone. Empty if that wait was cancelled. */
+    public <T> Optional<T> unrecorded(BooleanSupplier cancelled, Supplier<T> work) {
+        return node.journalIfUnclean() == null
+                ? Optional.of(work.get())
+                : inTurn(new Ticket(false, () -> {}), cancelled, work);
+    }
+
+    /**
+     * Makes a consumer's calls with one event, or fails the event instead. Empty if a wait was cancelled.
+     *
+     * @param call the first of them
+     * @param quarantines whether a permanent failure leads to quarantine, so that only an operator would have the event tried again
+     */
+    public Optional<CallVerdict> run(
+            Call call, boolean quarantines, BooleanSupplier cancelled, Supplier<CallVerdict> work) {
+        if (!quarantines && !failed.isEmpty() && failed.contains(keyOf(call))) {
+            return Optional.of(failure(call));
+        }
+        CallJournal journal = node.journalIfUnclean();
+        if (journal == null || !records(call.channel(), call.consumer(), call.event())) {
+            return unrecorded(cancelled, work);
+        }
+        UUID key = keyOf(call);
+        AtomicInteger count = new AtomicInteger();
+        if (!attempt(() -> count.set(journal.crashes(key, node.id)))) {
+            return unrecorded(cancelled, work);
+        }
+        int crashes = count.get();
+        if (crashes >= FAILS_AFTER && failed.add(key)) {
+            // The row stays for now, since another event may kill the JVM before the failure is stored.
+            attempt(() -> journal.begin(key, node.id, crashes));
+            node.endAfter(key, NodeRecord.PROBATION);
+            log(
+                    ConsumerLog.KILLS_JVM,
+                    call,
+                    quarantines
+                            ? "It goes to quarantine"
+                            : "It fails without a call until this node is restarted. With 'on-failure=park' it would be quarantined");
+            return Optional.of(failure(call));
+        }
+        boolean alone = crashes >= ALONE_AFTER;
+        // A crash beside other calls is no evidence against this one.
+        Ticket ticket = new Ticket(alone, () -> end(journal, key));
+        return inTurn(ticket, cancelled, () -> {
+            if (crashes > 0) {
+                log(ConsumerLog.CALL_NEVER_ENDED, call, alone ? "alone, and the node's other calls wait" : "again");
+            }
+            attempt(() -> journal.begin(key, node.id, crashes));
+            try {
+                return work.get();
+            } finally {
+                end(journal, key);
+            }
+        });
+    }
+
+    private <T> Optional<T> inTurn(Ticket ticket, BooleanSupplier cancelled, Supplier<T> work) {
+        try {
+            return calls.enter(ticket, cancelled) ? Optional.of(work.get()) : Optional.empty();
+        } finally {
+            calls.leave(ticket);
+        }
+    }
+
+    private void end(CallJournal journal, UUID key) {
+        if (!attempt(() -> journal.end(key))) {
+            node.endAfter(key, Duration.ZERO);
+        }
+    }
+
+    private static void log(ConsumerLog message, Call call, String consequence) {
+        message.log(null, call.consumer(), call.method(), call.eventId(), call.channel(), consequence);
+    }
+
+    private static CallVerdict failure(Call call) {
+        return new CallVerdict.Failure(
+                CallVerdict.Kind.PERMANENT,
+                call.method(),
+                new PermanentFailureException(
+                        "The JVM died during three calls in a row of " + call.method()
+                                + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you retry the event."));
+    }
+
+    /** The same for an event and its parked copy. Another producer's event may lack an id. */
+    private static UUID keyOf(Call call) {
+        EventMetadata event = call.event().metadata();
+        String id = event.attribute("id")
+                .orElseGet(() -> Integer.toString(Arrays.deepHashCode(
+                        new Object[] {requireNonNullElse(call.event().payload(), "")})));
+        String name = String.join(
+                "\n", call.channel(), call.consumer(), event.tenant().orElse(""), id);
+        return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,167 @@
+package org.eeoutbox.relay.delivery.crash;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.log.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps this node's row in the journal, and knows whether the node may follow an unclean stop. A row that it finds at its start belongs to a
+ * node that has died, unless that renews it. Thread-safe.
+ */
+public final class NodeRecord {
+
+    /** A node that has run for so long is not in a crash loop. A dead node's reservations and Kafka partitions are free well before. */
+    static final Duration PROBATION = Duration.ofMinutes(2);
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
+    private static final Duration RENEWAL = Duration.ofSeconds(15);
+    private static final Duration STOP_WAIT = Duration.ofSeconds(2);
+
+    /** The high bits identify the JVM, since a row that this JVM has left is no sign that one has died. */
+    final UUID id;
+
+    final LongSupplier clock;
+    private final Supplier<Optional<CallJournal>> opener;
+    private final Set<String> channels;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The calls whose rows are still to be removed, each with the time from which it may be. */
+    private final Map<UUID, Long> endings = new ConcurrentHashMap<>();
+
+    private final Map<UUID, Instant> silent = new HashMap<>();
+    private volatile @Nullable CallJournal journal;
+    private volatile boolean unclean;
+    private volatile boolean stopped;
+    private long joinedAt;
+    private long dueAt;
+
+    /** The channels are those that the node consumes. */
+    public NodeRecord(Supplier<Optional<CallJournal>> opener, Set<String> channels, LongSupplier nanoClock) {
+        this(new UUID(thisJvm(), UUID.randomUUID().getLeastSignificantBits()), opener, channels, nanoClock);
+    }
+
+    NodeRecord(UUID id, Supplier<Optional<CallJournal>> opener, Set<String> channels, LongSupplier nanoClock) {
+        this.id = id;
+        this.opener = opener;
+        this.channels = channels;
+        this.clock = nanoClock;
+        this.dueAt = nanoClock.getAsLong();
+    }
+
+    private static long thisJvm() {
+        ProcessHandle process = ProcessHandle.current();
+        return (process.info().startInstant().orElseGet(Instant::now).toEpochMilli() << 22) ^ process.pid();
+    }
+
+    /** Null unless calls have to be recorded. */
+    @Nullable
+    CallJournal journalIfUnclean() {
+        return unclean && !stopped ? journal : null;
+    }
+
+    /** To be called before the first call, and then at each heartbeat. Blocks while the database does. */
+    public void refresh() {
+        if (!lock.tryLock()) {
+            return;
+        }
+        try {
+            long now = clock.getAsLong();
+            if (stopped || now - dueAt < 0) {
+                return;
+            }
+            dueAt = now + RENEWAL.toNanos();
+            CallJournal open = journal;
+            if (open != null) {
+                attempt(() -> renew(open, now));
+            } else {
+                attempt(() -> opener.get().ifPresent(found -> join(found, now)));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void join(CallJournal found, long now) {
+        found.renew(id, channels);
+        silent.putAll(found.nodes(channels));
+        silent.keySet().removeIf(other -> other.getMostSignificantBits() == id.getMostSignificantBits());
+        unclean = !silent.isEmpty();
+        joinedAt = now;
+        journal = found;
+    }
+
+    private void renew(CallJournal open, long now) {
+        open.renew(id, channels);
+        endings.forEach((call, from) -> {
+            if (now - from >= 0) {
+                open.end(call);
+                endings.remove(call);
+            }
+        });
+        if (silent.isEmpty()) {
+            return;
+        }
+        silent.entrySet().retainAll(open.nodes(channels).entrySet());
+        unclean = !silent.isEmpty();
+        // Until then, other nodes that start have to find these rows too. A server may take minutes from its start to
+        // its first call.
+        if (now - joinedAt >= PROBATION.multipliedBy(5).toNanos()) {
+            silent.keySet().forEach(open::remove);
+            silent.clear();
+        }
+    }
+
+    /** Removes a call's row at a later heartbeat. */
+    void endAfter(UUID call, Duration delay) {
+        endings.put(call, clock.getAsLong() + delay.toNanos());
+    }
+
+    /** Records a clean stop. An unavailable database must not delay that, and a stopping server may supply no thread. */
+    public void stop() {
+        stopped = true;
+        CallJournal open = journal;
+        if (open == null) {
+            return;
+        }
+        Thread remover = new Thread(() -> remove(open), "outbox-stop");
+        remover.setDaemon(true);
+        remover.start();
+        try {
+            remover.join(STOP_WAIT.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        remover.interrupt();
+    }
+
+    private void remove(CallJournal open) {
+        lock.lock();
+        try {
+            attempt(() -> open.remove(id));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether the work has succeeded. Delivery never depends on the journal, and the relay reports an outage. */
+    static boolean attempt(Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not use the journal of calls.", e);
+            return false;
+        }
+    }
+}
