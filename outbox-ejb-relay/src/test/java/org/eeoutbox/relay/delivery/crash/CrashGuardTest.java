@@ -211,6 +211,7 @@ class CrashGuardTest {
         new Jvm().record.stop();
         await().until(nodes::isEmpty);
         Jvm next = new Jvm();
+        next.heartbeatAfter(Duration.ofSeconds(1));
 
         assertThat(next.delivers("sound")).isTrue();
         assertThat(next.statements).hasValue(0);

@@ -91,7 +91,8 @@ class CrashLoopIT {
             assertThat(database.strings("SELECT name FROM effect WHERE name LIKE 'shipping%'"))
                     .hasSize(SOUND + 1)
                     .doesNotHaveDuplicates();
-            assertThat(Files.readString(folder.resolve("log"))).contains("OUTBOX-392", "OUTBOX-393");
+            assertThat(Files.readString(folder.resolve("log")))
+                    .contains("OUTBOX-392", "It is called alone", "OUTBOX-393");
             assertThat(database.strings("SELECT consumers FROM outbox_node"))
                     .as("only a crash leaves a row")
                     .hasSize(crashes);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.lab.Postgres;
@@ -58,6 +59,16 @@ class LongTransactionsIT {
         void placed(Placed event) throws Exception {
             write("billing 1");
             billing.run();
+        }
+    }
+
+    @ApplicationScoped
+    static class FailedStage {
+        @Incoming("orders")
+        @Transactional(Transactional.TxType.MANDATORY)
+        CompletionStage<Void> placed(Placed event) throws Exception {
+            write("billing 1");
+            return CompletableFuture.failedStage(new IOException("declined"));
         }
     }
 
@@ -149,6 +160,12 @@ class LongTransactionsIT {
         billing = () -> TransactionImple.getTransaction().setRollbackOnly();
 
         assertThat(deliver(Mandatory.class, "off", 60)).contains("rollback");
+        assertThat(effects()).containsExactly("shipping 1");
+    }
+
+    @Test
+    void aMandatoryMethodsFailedStageIsItsError() throws Exception {
+        assertThat(deliver(FailedStage.class, "off", 60)).contains("declined");
         assertThat(effects()).containsExactly("shipping 1");
     }
 
