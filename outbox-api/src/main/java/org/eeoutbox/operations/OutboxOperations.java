@@ -203,6 +203,43 @@ public interface OutboxOperations {
     BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
+     * Deletes the matching events whether they are pending, waiting, scheduled or quarantined, in short transactions. Pause the channel
+     * first, or relays deliver some of them meanwhile. Replays, and channels that an external reader publishes, are passed over.
+     *
+     * <p>The remaining events keep their order, and name the last remaining one as their predecessor. The exception is an aggregate
+     * that loses its newest event while it keeps an earlier unpublished one: its next event follows a gap. The report counts those.
+     *
+     * @param criteria in any state but {@link EventState#PUBLISHED}; all three are searched. Times mean when an event was fired or
+     *     parked, and a consumer means only its parked events. Events that occur after the call began never match
+     * @param intent the reason, and whether this is a dry run
+     * @param progress gets the totals after every transaction, on the caller's thread
+     * @return what was done
+     * @throws org.eeoutbox.OutboxOperationException if the criteria have an error kind or are {@linkplain EventCriteria#scheduled
+     *     scheduled}, since those can change between a preview and the operation
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default DiscardReport discardUnpublished(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot discard unpublished events.");
+    }
+
+    /**
+     * Ends the back-off or the requested wait of the matching events, which keep their attempts. Scheduled and quarantined events
+     * and running calls are not affected. An open circuit breaker still tries one event at a time, until a call succeeds.
+     *
+     * <pre>{@code
+     * operations.retry(EventCriteria.in(EventState.WAITING).consumer("billing"), Intent.because("OPS-17"));
+     * }</pre>
+     *
+     * @param criteria which ones; waiting
+     * @param intent the reason, and whether this is a dry run
+     * @return the number of events, and what else they wait for; not done if none was waiting for a later retry
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome retry(EventCriteria criteria, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot retry many events.");
+    }
+
+    /**
      * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
      * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
      * sent, or that an external reader finds in the WAL, may still arrive. Does the same on the channels

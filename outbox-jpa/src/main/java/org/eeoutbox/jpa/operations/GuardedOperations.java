@@ -15,12 +15,14 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.AggregateActions;
 import org.eeoutbox.jpa.operations.change.Bulk;
+import org.eeoutbox.jpa.operations.change.BulkRetry;
 import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.change.ConsumerActions;
 import org.eeoutbox.jpa.operations.change.EventActions;
 import org.eeoutbox.jpa.operations.change.Replay;
 import org.eeoutbox.jpa.operations.change.Reprocess;
 import org.eeoutbox.jpa.operations.change.StoreActions;
+import org.eeoutbox.jpa.operations.change.UnpublishedDiscard;
 import org.eeoutbox.jpa.operations.erase.Eraser;
 import org.eeoutbox.jpa.operations.erase.EventEraser;
 import org.eeoutbox.jpa.operations.tables.Operator;
@@ -29,6 +31,7 @@ import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
@@ -161,6 +164,18 @@ public class GuardedOperations implements OutboxOperations {
         return access().change(
                         Subject.of(criteria),
                         operator -> new Bulk(operator, intent, "discard", discard).run(criteria, progress));
+    }
+
+    @Override
+    public DiscardReport discardUnpublished(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        return access().change(
+                        Subject.of(criteria),
+                        operator -> new UnpublishedDiscard(operator, intent, progress).run(criteria));
+    }
+
+    @Override
+    public Outcome retry(EventCriteria criteria, Intent intent) {
+        return access().change(Subject.of(criteria), operator -> new BulkRetry(operator, intent).run(criteria));
     }
 
     @Override

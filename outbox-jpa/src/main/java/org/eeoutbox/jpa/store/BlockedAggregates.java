@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Chunks;
@@ -58,9 +57,9 @@ public final class BlockedAggregates {
             return new Block(row.getBoolean("held"), row.getLong("sequence"), row.getLong("previous_sequence"));
         }
 
-        /** Whether it is an event that was left out, just before the one with this sequence. */
-        public boolean isLeftOutBefore(OptionalLong next) {
-            return !held && next.equals(OptionalLong.of(sequence + 1));
+        /** Whether it is an event that was left out, just before this one. The events between them may have been discarded. */
+        public boolean isLeftOutBefore(long next, long predecessorOfNext) {
+            return !held && (next == sequence + 1 || predecessorOfNext == sequence);
         }
     }
 

@@ -59,7 +59,7 @@ public final class EventTable {
 
         /** The event before it was left out, so that outbox_blocked names its predecessor. */
         public boolean afterLeftOut() {
-            return block != null && block.isLeftOutBefore(event.sequence());
+            return followsSkip() && event.previousSequence().equals(OptionalLong.of(block.previousSequence()));
         }
 
         /** outbox_blocked lists an earlier event as skipped, not necessarily the one just before. */
@@ -110,7 +110,9 @@ public final class EventTable {
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
         Row behind(Block first) {
-            OutboxEvent named = !first.isLeftOutBefore(event.sequence())
+            OutboxEvent named = !first.isLeftOutBefore(
+                            event.sequence().orElseThrow(),
+                            event.previousSequence().orElseThrow())
                     ? event
                     : new OutboxEvent(
                             event.id(),

@@ -45,38 +45,38 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NullMarked
 abstract class FilterContract {
 
-    /** The filters, the quarantined events that they select, and the published ones that they replay. */
+    /** The filters, the failed events that they select, the published ones that they replay, and the unpublished ones that they discard. */
     private static final String FILTERS = """
-            all                                            | BSbs BSbs BSbs BSbs | ebs ebs ebs ebs
-            channel=orders                                 | bs   bs   -    -    | ebs ebs -   -
-            channel=orders parked                          | BSbs BSbs -    -    | ebs ebs -   -
-            channel=order parked                           | -    -    -    -    | -   -   -   -
-            channel=orders@billing                         | B    B    -    -    | B   B   -   -
-            channel=orders@billing parked                  | B    B    -    -    | B   B   -   -
-            channel=payments@shipping parked               | -    -    S    S    | -   -   S   S
-            channel=orders@bill parked                     | -    -    -    -    | -   -   -   -
-            channel=orders@billing consumer=billing        | B    B    -    -    | B   B   -   -
-            channel=orders@billing consumer=shipping       | -    -    -    -    | -   -   -   -
-            channel=orders@billing parked tenant=globex    | -    B    -    -    | -   B   -   -
-            consumer=billing                               | Bb   Bb   Bb   Bb   | B   B   B   B
-            consumer=bill                                  | -    -    -    -    | -   -   -   -
-            channel=orders consumer=billing                | Bb   Bb   -    -    | B   B   -   -
-            channel=payments consumer=shipping parked      | -    -    Ss   Ss   | -   -   S   S
-            tenant=acme                                    | BSbs -    BSbs -    | ebs -   ebs -
-            tenant=acm                                     | -    -    -    -    | -   -   -   -
-            tenant=globex consumer=shipping                | -    Ss   -    Ss   | -   S   -   S
-            tenant=acme channel=payments                   | -    -    bs   -    | -   -   ebs -
-            tenant=acme channel=payments consumer=billing  | -    -    Bb   -    | -   -   B   -
-            tenant=acme id=42                              | BS   -    BS   -    | e   -   e   -
-            id=globex/43                                   | -    b    -    b    | -   b   -   b
-            id=42                                          | -    -    -    -    | -   -   -   -
-            aggregate=cart                                 | s    s    s    s    | s   s   s   s
-            type=paid                                      | bs   bs   bs   bs   | bs  bs  bs  bs
-            type=placed consumer=billing                   | B    B    B    B    | B   B   B   B
-            from=2                                         | -    BSbs -    BSbs | -   ebs -   ebs
-            until=2 channel=orders consumer=shipping       | Ss   -    -    -    | S   -   -   -
-            error=Timeout                                  | Bb   Bb   Bb   Bb   |
-            error=Timeout consumer=shipping                | -    -    -    -    |
+            all                                            | BSbs BSbs BSbs BSbs | ebs ebs ebs ebs | BSbs BSbs BSbs BSbs
+            channel=orders                                 | bs   bs   -    -    | ebs ebs -   -   | bs   bs   -    -
+            channel=orders parked                          | BSbs BSbs -    -    | ebs ebs -   -   | BSbs BSbs -    -
+            channel=order parked                           | -    -    -    -    | -   -   -   -   | -    -    -    -
+            channel=orders@billing                         | B    B    -    -    | B   B   -   -   | B    B    -    -
+            channel=orders@billing parked                  | B    B    -    -    | B   B   -   -   | B    B    -    -
+            channel=payments@shipping parked               | -    -    S    S    | -   -   S   S   | -    -    S    S
+            channel=orders@bill parked                     | -    -    -    -    | -   -   -   -   | -    -    -    -
+            channel=orders@billing consumer=billing        | B    B    -    -    | B   B   -   -   | B    B    -    -
+            channel=orders@billing consumer=shipping       | -    -    -    -    | -   -   -   -   | -    -    -    -
+            channel=orders@billing parked tenant=globex    | -    B    -    -    | -   B   -   -   | -    B    -    -
+            consumer=billing                               | Bb   Bb   Bb   Bb   | B   B   B   B   | B    B    B    B
+            consumer=bill                                  | -    -    -    -    | -   -   -   -   | -    -    -    -
+            channel=orders consumer=billing                | Bb   Bb   -    -    | B   B   -   -   | B    B    -    -
+            channel=payments consumer=shipping parked      | -    -    Ss   Ss   | -   -   S   S   | -    -    S    S
+            tenant=acme                                    | BSbs -    BSbs -    | ebs -   ebs -   | BSbs -    BSbs -
+            tenant=acm                                     | -    -    -    -    | -   -   -   -   | -    -    -    -
+            tenant=globex consumer=shipping                | -    Ss   -    Ss   | -   S   -   S   | -    S    -    S
+            tenant=acme channel=payments                   | -    -    bs   -    | -   -   ebs -   | -    -    bs   -
+            tenant=acme channel=payments consumer=billing  | -    -    Bb   -    | -   -   B   -   | -    -    B    -
+            tenant=acme id=42                              | BS   -    BS   -    | e   -   e   -   | BS   -    BS   -
+            id=globex/43                                   | -    b    -    b    | -   b   -   b   | -    b    -    b
+            id=42                                          | -    -    -    -    | -   -   -   -   | -    -    -    -
+            aggregate=cart                                 | s    s    s    s    | s   s   s   s   | s    s    s    s
+            type=paid                                      | bs   bs   bs   bs   | bs  bs  bs  bs  | bs   bs   bs   bs
+            type=placed consumer=billing                   | B    B    B    B    | B   B   B   B   | B    B    B    B
+            from=2                                         | -    BSbs -    BSbs | -   ebs -   ebs | -    BSbs -    BSbs
+            until=2 channel=orders consumer=shipping       | Ss   -    -    -    | S   -   -   -   | S    -    -    -
+            error=Timeout                                  | Bb   Bb   Bb   Bb   |                 |
+            error=Timeout consumer=shipping                | -    -    -    -    |                 |
             """;
 
     /** The channel, tenant, aggregate and consumer that an operator names, and the one queue that they mean. */
@@ -131,6 +131,10 @@ abstract class FilterContract {
         return rows(FILTERS, 2);
     }
 
+    static Stream<Arguments> unpublished() {
+        return rows(FILTERS, 3);
+    }
+
     static Stream<Arguments> targets() {
         return rows(TARGETS, 1);
     }
@@ -169,6 +173,52 @@ abstract class FilterContract {
         assertBulk(intent -> operations.republish(criteria, intent, step -> {}), expected);
 
         assertRows(expected, 2, List.of("waiting"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unpublished")
+    void besideARelayDiscardEmptiesTheSelectedQueues(String filters, String expected) throws SQLException {
+        EventCriteria criteria = criteria(filters, EventState.WAITING);
+        int count = 3 * queues(expected).size();
+        fixture.addPending();
+
+        try (BusyRelay relay = fixture.startRelay()) {
+            for (Intent intent : List.of(WHY.asDryRun(), WHY)) {
+                assertThat(operations
+                                .discardUnpublished(criteria, intent, step -> {})
+                                .outcome())
+                        .isEqualTo(new BulkOutcome(count, count, Map.of()));
+            }
+            assertThat(relay.drain()).isEmpty();
+        }
+
+        Map<AggregateKey, Set<String>> after = fixture.snapshot();
+        for (Queue queue : queues("BSbs BSbs BSbs BSbs")) {
+            assertThat(after.get(queue.key()))
+                    .as("%s", queue)
+                    .filteredOn(row -> !row.startsWith("blocked"))
+                    .hasSize(queues(expected).contains(queue) ? 1 : 4);
+        }
+        assertRows(expected, 1, List.of("published"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("quarantined")
+    void besideARelayRetryDeliversTheSelectedQueues(String filters, String expected) throws SQLException {
+        EventCriteria criteria = criteria(filters, EventState.WAITING);
+        fixture.addPending();
+        fixture.backOff();
+
+        try (BusyRelay relay = fixture.startRelay()) {
+            Outcome preview = operations.retry(criteria, WHY.asDryRun());
+            assertThat(relay.drain()).isEmpty();
+
+            assertThat(operations.retry(criteria, WHY)).isEqualTo(preview);
+            assertThat(relay.drain())
+                    .containsExactlyInAnyOrderElementsOf(queues(expected).stream()
+                            .flatMap(queue -> Stream.of(2, 3, 4).map(queue::rowId))
+                            .toList());
+        }
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -129,6 +130,44 @@ final class FilterFixture {
             connection.commit();
             connection.setAutoCommit(true);
         }
+    }
+
+    /** Adds a fourth event to each blocked queue, which a relay will move behind the block. Globex's events occur on its day. */
+    void addPending() throws SQLException {
+        try (Connection connection = owner.getConnection()) {
+            Sql sql = sql(connection);
+            for (Queue queue : queues("BSbs BSbs BSbs BSbs")) {
+                insert(sql, "event", queue, 4, "format", 1);
+            }
+            for (String table : EVENT_TABLES) {
+                sql.update(
+                        "UPDATE outbox_" + table + " SET occurred_at = ? WHERE aggregateid LIKE 'globex/%'",
+                        MARCH_1.plus(Duration.ofDays(1)));
+            }
+            sql.update("UPDATE outbox_shard SET blocked = 1");
+        }
+    }
+
+    /** Lets the quarantined events wait for a retry in an hour instead. */
+    void backOff() throws SQLException {
+        try (Connection connection = owner.getConnection()) {
+            Sql sql = sql(connection);
+            String columns = Schema.EVENT_COLUMNS + ", attempts, error_kind, error, failed_consumer";
+            sql.update("INSERT INTO outbox_waiting (" + columns + ", reason) SELECT " + columns
+                    + ", 'retry' FROM outbox_quarantine");
+            sql.update(
+                    "UPDATE outbox_waiting SET available_at = ? WHERE reason = 'retry'",
+                    sql.now().plus(Duration.ofHours(1)));
+            sql.update("DELETE FROM outbox_quarantine");
+        }
+    }
+
+    BusyRelay startRelay() {
+        return new BusyRelay(
+                new JdbcOutboxStore(owner, schema, 1, true),
+                queues("eBS - eBS -").stream()
+                        .map(queue -> queue.key().channel())
+                        .toList());
     }
 
     private static void register(Sql sql, String channel) throws SQLException {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
-class H2StepsTest extends StackTraceContract {
+class H2StepsTest extends IncidentContract {
 
     @AutoClose("dispose")
     private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:steps", "sa", "");

@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
 
-class MariaDbStepsIT extends StackTraceContract {
+class MariaDbStepsIT extends IncidentContract {
 
     @AutoClose
     private static final MariaDbServer SERVER = MariaDbServer.start();

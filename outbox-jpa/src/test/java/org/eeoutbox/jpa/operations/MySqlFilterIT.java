@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.operations;
 
+import com.zaxxer.hikari.HikariDataSource;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
 import org.jspecify.annotations.NullMarked;
@@ -12,18 +13,26 @@ class MySqlFilterIT extends FilterContract {
     @AutoClose
     private static final MySqlServer SERVER = MySqlServer.start();
 
+    @AutoClose
+    private static final HikariDataSource OWNER = new HikariDataSource();
+
+    @AutoClose
+    private static final HikariDataSource OPERATOR = new HikariDataSource();
+
     @BeforeAll
     static void install() {
         SERVER.install();
+        OWNER.setDataSource(SERVER.owner());
+        OPERATOR.setDataSource(SERVER.as("outbox_operator", "outbox_eraser"));
     }
 
     @Override
     DataSource owner() {
-        return SERVER.owner();
+        return OWNER;
     }
 
     @Override
     DataSource operator() {
-        return SERVER.as("outbox_operator", "outbox_eraser");
+        return OPERATOR;
     }
 }

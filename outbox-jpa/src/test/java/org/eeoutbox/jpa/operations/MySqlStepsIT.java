@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
 
-class MySqlStepsIT extends StackTraceContract {
+class MySqlStepsIT extends IncidentContract {
 
     @AutoClose
     private static final MySqlServer SERVER = MySqlServer.start();

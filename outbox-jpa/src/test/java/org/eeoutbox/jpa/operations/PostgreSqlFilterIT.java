@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 class PostgreSqlFilterIT extends FilterContract {
 
     @AutoClose
-    private static final PostgreSqlServer SERVER = PostgreSqlServer.start();
+    private static final PostgreSqlServer SERVER = PostgreSqlServer.startPooled();
 
     @BeforeAll
     static void install() {

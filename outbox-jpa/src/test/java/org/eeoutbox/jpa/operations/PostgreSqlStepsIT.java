@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class PostgreSqlStepsIT extends StackTraceContract {
+class PostgreSqlStepsIT extends IncidentContract {
 
     @AutoClose
     private static PostgreSqlServer postgres;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NullMarked
-class UrlStepsIT extends StackTraceContract {
+class UrlStepsIT extends IncidentContract {
 
     @RegisterExtension
     static final ScratchSchema SCRATCH = new ScratchSchema();

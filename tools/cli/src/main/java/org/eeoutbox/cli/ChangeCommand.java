@@ -41,7 +41,7 @@ abstract class ChangeCommand extends DatabaseCommand {
         intent();
     }
 
-    private Intent intent() {
+    final Intent intent() {
         Intent intent = Intent.because(reason);
         return dryRun ? intent.asDryRun() : intent;
     }
@@ -58,6 +58,10 @@ abstract class ChangeCommand extends DatabaseCommand {
 
     final int report(Report report, BulkOutcome outcome, List<AffectedConsumers> affected) {
         report.bulk(outcome, affected, dryRun);
+        return exitCode(outcome);
+    }
+
+    static int exitCode(BulkOutcome outcome) {
         return outcome.done() > 0 && outcome.done() == outcome.matched() ? 0 : Outboxctl.NOT_DONE;
     }
 

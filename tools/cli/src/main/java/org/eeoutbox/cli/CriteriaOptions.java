@@ -61,6 +61,10 @@ final class CriteriaOptions {
                 .allMatch(value -> value == null);
     }
 
+    boolean hasUntil() {
+        return until != null;
+    }
+
     boolean hasTime() {
         return from != null && until != null;
     }

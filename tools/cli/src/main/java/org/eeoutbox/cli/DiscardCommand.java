@@ -3,18 +3,60 @@ package org.eeoutbox.cli;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Deletes events that were given up or never leave. */
 @Command(
         name = "discard",
-        description = "Delete quarantined events, or stuck pending events by ID. Needs --yes.",
+        description =
+                "Delete quarantined events, stuck pending events by ID, or any with --include-unpublished. Needs --yes.",
         usageHelpAutoWidth = true)
 final class DiscardCommand extends QuarantineCommand {
+
+    @Option(
+            names = "--include-unpublished",
+            description =
+                    "Let the filters also match pending, waiting and scheduled events. Times then mean when an event was"
+                            + " fired or parked, and --consumer matches only parked events. Needs the --until that --dry-run prints.")
+    private boolean includeUnpublished;
+
+    @Override
+    void check() {
+        super.check();
+        if (includeUnpublished && !isBulk()) {
+            throw bad("--include-unpublished needs filters such as --channel, and takes no IDs");
+        }
+        if (includeUnpublished && criteria().isEmpty() && criteria().consumer().isEmpty()) {
+            throw bad("--include-unpublished needs filters such as --channel instead of --all");
+        }
+        if (includeUnpublished && !intent().dryRun() && !criteria().hasUntil()) {
+            throw bad(
+                    "--include-unpublished needs --until, so that it spares events that are newer than your preview; --dry-run prints the value");
+        }
+    }
+
+    @Override
+    int change(OutboxOperations operations, Intent intent, Report report) {
+        if (!includeUnpublished) {
+            int exitCode = super.change(operations, intent, report);
+            if (isBulk()) {
+                tell(
+                        "outboxctl: this selects only quarantined events. For pending, waiting and scheduled ones too, add --include-unpublished.");
+            }
+            return exitCode;
+        }
+        DiscardReport result = operations.discardUnpublished(criteria().in(EventState.WAITING), intent, this::progress);
+        name(result.affected());
+        report.discard(result, intent.dryRun());
+        return exitCode(result.outcome());
+    }
 
     @Override
     boolean needsYes() {

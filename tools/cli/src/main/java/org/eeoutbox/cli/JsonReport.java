@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
@@ -73,6 +74,17 @@ final class JsonReport implements Report {
 
     @Override
     public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
+        print(counts(outcome, affected, dryRun));
+    }
+
+    @Override
+    public void discard(DiscardReport result, boolean dryRun) {
+        print(counts(result.outcome(), result.affected(), dryRun)
+                .add("until", result.until().toString())
+                .add("notes", Json.createArrayBuilder(result.notes())));
+    }
+
+    private static JsonObjectBuilder counts(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         JsonObjectBuilder passedOver = Json.createObjectBuilder();
         outcome.passedOver().forEach(passedOver::add);
         JsonArrayBuilder channels = Json.createArrayBuilder();
@@ -81,12 +93,12 @@ final class JsonReport implements Report {
                 .add("consumers", Json.createArrayBuilder(each.consumers()))
                 .add("complete", each.complete())
                 .add("explanation", each.explanation())));
-        print(Json.createObjectBuilder()
+        return Json.createObjectBuilder()
                 .add("dryRun", dryRun)
                 .add("matched", outcome.matched())
                 .add("done", outcome.done())
                 .add("passedOver", passedOver)
-                .add("affected", channels));
+                .add("affected", channels);
     }
 
     private static JsonObjectBuilder listed(ListedEvent event) {

@@ -37,6 +37,7 @@ import picocli.CommandLine.TypeConversionException;
             RepairCommand.class,
             RepublishCommand.class,
             DiscardCommand.class,
+            RetryCommand.class,
             ReleaseCommand.class,
             SkipCommand.class,
             EraseCommand.class,

@@ -36,6 +36,10 @@ abstract class QuarantineCommand extends ChangeCommand {
     abstract BulkOutcome many(
             OutboxOperations operations, EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
+    final void name(List<AffectedConsumers> affected) {
+        affected.forEach(each -> tell("outboxctl: " + Texts.cell(each.explanation(), Integer.MAX_VALUE)));
+    }
+
     final boolean isBulk() {
         return ids.isEmpty();
     }
@@ -67,7 +71,7 @@ abstract class QuarantineCommand extends ChangeCommand {
         if (isBulk()) {
             EventCriteria selected = criteria.in(EventState.QUARANTINED);
             List<AffectedConsumers> affected = inspection().affectedConsumers(selected);
-            affected.forEach(each -> tell("outboxctl: " + Texts.cell(each.explanation(), Integer.MAX_VALUE)));
+            name(affected);
             return report(report, many(operations, selected, intent, this::progress), affected);
         }
         List<UUID> rows = ids.stream()

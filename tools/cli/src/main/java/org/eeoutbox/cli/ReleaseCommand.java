@@ -7,7 +7,10 @@ import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
 
 /** Tries what an aggregate stands at. */
-@Command(name = "release", description = "Retry the event that blocks an aggregate.", usageHelpAutoWidth = true)
+@Command(
+        name = "release",
+        description = "Retry the event that blocks an aggregate. For many, use 'retry'.",
+        usageHelpAutoWidth = true)
 final class ReleaseCommand extends AggregateCommand {
 
     @Override

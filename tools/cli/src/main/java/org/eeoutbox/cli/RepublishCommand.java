@@ -29,6 +29,11 @@ final class RepublishCommand extends QuarantineCommand {
     @Override
     BulkOutcome many(
             OutboxOperations operations, EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return operations.republish(criteria, intent, progress);
+        BulkOutcome outcome = operations.republish(criteria, intent, progress);
+        if (outcome.matched() == 0) {
+            tell(
+                    "outboxctl: this selects only quarantined events. For those that wait for a retry, use 'outboxctl retry'.");
+        }
+        return outcome;
     }
 }

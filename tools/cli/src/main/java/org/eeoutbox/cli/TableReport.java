@@ -12,6 +12,7 @@ import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
@@ -196,5 +197,14 @@ final class TableReport implements Report {
     public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         out.println((dryRun ? "Would be done: " : "Done: ") + outcome.done() + " of " + outcome.matched() + " events.");
         outcome.passedOver().forEach((reason, count) -> out.println("Passed over: " + count + " (" + reason + ")."));
+    }
+
+    @Override
+    public void discard(DiscardReport result, boolean dryRun) {
+        bulk(result.outcome(), result.affected(), dryRun);
+        result.notes().forEach(note -> out.println(Texts.cell(note, Integer.MAX_VALUE)));
+        if (dryRun && result.outcome().done() > 0) {
+            out.println("To delete these events and no newer ones, use: --until " + result.until() + " --yes");
+        }
     }
 }

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Each test stages the incident under one heading of the runbook, and must run all its commands in the page's order. */
@@ -152,6 +154,77 @@ class RunbookIT {
         statusShowsNothingUnpublished();
     }
 
+    @Test
+    @DisplayName("A bug has fired wrong events")
+    void wrongEventsAreDiscardedDuringAPause() throws SQLException {
+        shop.drain();
+        run("pause");
+        database.sql(
+                "INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version, sequence,"
+                        + " content_type, occurred_at) SELECT 'orders', 0, gen_random_uuid(), 'order', n, 'order.wrong', 1, 1,"
+                        + " 'text/plain', now() FROM generate_series(1, 500) n;"
+                        + " INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence) VALUES ('orders', 'order', '1', 1)");
+        UUID successor = shop.fire("1", "{}");
+        Answer withoutOption = discard("--channel orders --type order.wrong --yes");
+        assertThat(withoutOption.out()).contains("Done: 0 of 0");
+        assertThat(withoutOption.err()).contains("add --include-unpublished");
+
+        String preview = run("discard");
+        assertThat(preview).contains("Would be done: 500 of 500", "500 pending", "500 of 500 so far", "all consumers");
+        placeholders.put("TIME", preview.replaceAll("(?s).*--until (\\S+).*", "$1"));
+        UUID newer = shop.fire("1", "{}");
+        database.sql("UPDATE outbox_event SET type = 'order.wrong' WHERE id = '" + newer + "'");
+        assertThat(run("discard")).contains("Done: 500 of 500");
+        run("resume");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(successor, newer);
+        assertThat(shop.topic.get(0).previousSequence()).hasValue(0);
+        statusShowsNothingUnpublished();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 6})
+    void discardAndRetryWorkOnOlderTables(int version) throws SQLException {
+        database.install("schema", "print", "--to-version=" + version);
+        shop.requestedWait = Duration.ofHours(1);
+        List<UUID> events = List.of(shop.fire("1", "{}"), shop.fire("1", "{}"), shop.fire("1", "{}"));
+        shop.drain();
+        shop.requestedWait = Duration.ZERO;
+        database.sql("UPDATE outbox_waiting SET type = 'order.wrong' WHERE sequence = 2");
+
+        assertThat(discard("--type order.wrong --include-unpublished --until now --yes --output json")
+                        .json())
+                .containsKeys("until", "notes", "done");
+        assertThat(database.outboxctl(OPERATOR, "retry", "--consumer=billing", "--reason=r")
+                        .out())
+                .contains("by their channel");
+        assertThat(database.outboxctl(OPERATOR, "retry", "--all", "--reason=r").exitCode())
+                .isZero();
+        shop.drain();
+
+        assertThat(shop.published()).containsExactly(events.get(0), events.get(2));
+        assertThat(shop.topic.get(1).previousSequence()).hasValue(1);
+    }
+
+    @Test
+    void anUnboundedSelectionIsRejected() throws SQLException {
+        shop.drain();
+        UUID event = shop.fire("1", "{}");
+
+        assertThat(discard("--include-unpublished --yes --channel orders").err())
+                .contains("needs --until");
+        assertThat(discard("--include-unpublished --yes --all").err()).contains("instead of --all");
+        assertThat(discard("--include-unpublished --yes " + event).err()).contains("takes no IDs");
+        assertThat(database.outboxctl(OPERATOR, "retry", "--reason=r").exitCode())
+                .isEqualTo(2);
+        assertThat(database.sql("SELECT id FROM outbox_event")).hasSize(1);
+    }
+
+    private static Answer discard(String options) {
+        return database.outboxctl(OPERATOR, ("discard --reason r " + options).split(" ", -1));
+    }
+
     /** PauseContract has a pause with real consumers. */
     @Test
     @DisplayName("A consumer's service is down")
@@ -159,6 +232,11 @@ class RunbookIT {
         shop.maxBytes = 1;
         UUID failed = shop.fire("1", "{}");
         shop.drain();
+        shop.requestedWait = Duration.ofHours(1);
+        UUID waiting = shop.fire("2", "{}");
+        shop.drain();
+        shop.requestedWait = Duration.ZERO;
+        database.sql("UPDATE outbox_waiting SET failed_consumer = 'billing'");
         database.sql("UPDATE outbox_quarantine SET failed_consumer = 'billing';"
                 + " INSERT INTO outbox_subscription (channel, consumer, is_local, parks, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, FALSE, now())");
@@ -170,10 +248,12 @@ class RunbookIT {
         shop.maxBytes = 100;
         run("resume");
         assertThat(database.sql(paused)).isEmpty();
+        run("retry");
+        shop.drain();
         run("republish");
         shop.drain();
 
-        assertThat(shop.published()).containsExactly(failed);
+        assertThat(shop.published()).containsExactly(waiting, failed);
         next("outbox.consumer.orders.on-failure=park");
         next("outbox.consumer.orders.timeout=");
         next("outbox.consumer.orders@billing.circuit-breaker=true");

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
@@ -22,15 +23,21 @@ import org.eeoutbox.operations.Outcome;
 /** Runs actions. Even long ones stay on the request's thread, where the container knows the caller and the roles. */
 record Actions(Backend backend) {
 
-    /** {@code affected} is filled in the last step of a republish or a discard. */
+    /** {@code affected} is filled in the last step of a republish or a discard, and {@code notes} in that of unpublished events. */
     record Progress(
-            boolean finished, long matched, long done, Map<String, Long> passedOver, List<AffectedConsumers> affected) {
+            boolean finished,
+            long matched,
+            long done,
+            Map<String, Long> passedOver,
+            List<AffectedConsumers> affected,
+            Optional<List<String>> notes) {
         static Progress of(boolean finished, BulkOutcome outcome) {
-            return new Progress(finished, outcome.matched(), outcome.done(), outcome.passedOver(), List.of());
+            return new Progress(
+                    finished, outcome.matched(), outcome.done(), outcome.passedOver(), List.of(), Optional.empty());
         }
 
         Progress affecting(List<AffectedConsumers> consumers) {
-            return new Progress(finished, matched, done, passedOver, consumers);
+            return new Progress(finished, matched, done, passedOver, consumers, notes);
         }
     }
 
@@ -40,7 +47,7 @@ record Actions(Backend backend) {
         OutboxOperations operations = backend.operations;
         Intent intent = in.intent();
         Consumer<BulkOutcome> progress = outcome -> listener.accept(Progress.of(false, outcome));
-        if (action.isBulk()) {
+        if (action.isBulk() || action == OperatorAction.RETRY_ALL) {
             new Queries(backend).requireKnownChannel(in);
         }
         return switch (action) {
@@ -56,6 +63,8 @@ record Actions(Backend backend) {
             case RESUME_CONSUMER -> operations.resumeConsumer(in.required("channel"), in.required("consumer"), intent);
             case REPUBLISH_ALL -> changeAll(in, criteria -> operations.republish(criteria, intent, progress));
             case DISCARD_ALL -> changeAll(in, criteria -> operations.discard(criteria, intent, progress));
+            case DISCARD_UNPUBLISHED -> discardUnpublished(in, progress);
+            case RETRY_ALL -> operations.retry(in.criteria(EventState.WAITING), intent);
             case REPUBLISH_SELECTED -> changeSelected(in, id -> operations.republish(id, intent));
             case DISCARD_SELECTED -> changeSelected(in, id -> operations.discard(id, intent));
             case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
@@ -70,6 +79,20 @@ record Actions(Backend backend) {
         EventCriteria criteria = quarantined(in);
         List<AffectedConsumers> affected = backend.inspection.affectedConsumers(criteria);
         return Progress.of(true, operation.apply(criteria)).affecting(affected);
+    }
+
+    private Progress discardUnpublished(Parameters in, Consumer<BulkOutcome> progress) {
+        if (in.optional("until").isEmpty()) {
+            throw HttpError.badRequest("'until' is required. Give the dry run and the operation the same past time.");
+        }
+        if (in.only(ConsoleRoute.FILTERS).values().size() == 1) {
+            throw HttpError.badRequest("Give a filter besides 'until', such as a channel.");
+        }
+        DiscardReport report =
+                backend.operations.discardUnpublished(in.criteria(EventState.WAITING), in.intent(), progress);
+        BulkOutcome all = report.outcome();
+        return new Progress(
+                true, all.matched(), all.done(), all.passedOver(), report.affected(), Optional.of(report.notes()));
     }
 
     private Progress changeSelected(Parameters in, Function<UUID, Outcome> operation) {

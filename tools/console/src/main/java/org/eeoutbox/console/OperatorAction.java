@@ -39,6 +39,15 @@ enum OperatorAction implements ConsoleRoute {
             "Discard all",
             FILTERS + " includeParked all",
             "Deletes the matching quarantined events. One that is not parked is deleted for all consumers of its channel. Those that have processed it keep their effect."),
+    DISCARD_UNPUBLISHED(
+            "Discard unpublished",
+            FILTERS + " includeParked",
+            "Deletes the matching events, whether they are pending, waiting, scheduled or quarantined. Pause the channel first."
+                    + " Times mean when an event was fired or parked, and a consumer matches only its parked events."),
+    RETRY_ALL(
+            "Retry all now",
+            FILTERS + " includeParked",
+            "Retries the matching events that have failed, without waiting for their back-off. Remove the cause first, since another failure uses an attempt."),
     REPUBLISH_SELECTED(
             "Republish selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
     DISCARD_SELECTED(
@@ -87,7 +96,7 @@ enum OperatorAction implements ConsoleRoute {
     }
 
     boolean isBulk() {
-        return changesQuarantined() || this == REPLAY;
+        return changesQuarantined() || this == REPLAY || this == DISCARD_UNPUBLISHED;
     }
 
     private boolean changesQuarantined() {
@@ -100,13 +109,21 @@ enum OperatorAction implements ConsoleRoute {
         return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS || this == PAUSE_CONSUMER;
     }
 
-    /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined before their preview. */
+    /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined or fired before their preview. */
     boolean isRepeatable() {
-        return this == REVEAL || changesQuarantined();
+        return this == REVEAL || changesQuarantined() || this == DISCARD_UNPUBLISHED;
     }
 
     boolean isIrreversible() {
-        return Set.of(DISCARD, DISCARD_ALL, DISCARD_SELECTED, ERASE, ERASE_EVENT, RESTART_SEQUENCES, REPROCESS)
+        return Set.of(
+                        DISCARD,
+                        DISCARD_ALL,
+                        DISCARD_UNPUBLISHED,
+                        DISCARD_SELECTED,
+                        ERASE,
+                        ERASE_EVENT,
+                        RESTART_SEQUENCES,
+                        REPROCESS)
                 .contains(this);
     }
 }

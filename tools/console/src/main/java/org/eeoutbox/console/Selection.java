@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.eeoutbox.console.Actions.Progress;
@@ -55,6 +56,6 @@ record Selection(int size, List<EventInfo> events) {
                 passedOver.merge(outcome.explanation(), 1L, Long::sum);
             }
         }
-        return new Progress(true, size, done, passedOver, List.of());
+        return new Progress(true, size, done, passedOver, List.of(), Optional.empty());
     }
 }

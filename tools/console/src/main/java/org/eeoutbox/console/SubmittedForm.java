@@ -61,6 +61,9 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
             return entry.channel()
                     .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
         }
+        if (action == OperatorAction.RETRY_ALL && (entry.channel().isEmpty() || isParkedForAnother(entry))) {
+            return false;
+        }
         if (action.parameters().contains("id")) {
             return entry.eventId().equals(Optional.of(in.id()));
         }
@@ -72,12 +75,18 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
                 && agree(in.optional("aggregateId").map(this::stored), aggregateId);
     }
 
-    /** A replay for a consumer is audited on the channel of its parked events. */
+    /** A replay or a retry for a consumer is audited on the channel of its parked events. */
     private String asFiltered(String channel) {
-        boolean parked = action == OperatorAction.REPLAY
-                && in.optional("consumer").isPresent()
+        boolean parked = (action == OperatorAction.REPLAY || action == OperatorAction.RETRY_ALL)
+                && (in.optional("consumer").isPresent() || in.flag("includeParked"))
                 && ParkingChannel.holds(channel, in.optional("channel"), in.optional("consumer"));
         return parked ? in.optional("channel").orElse(channel) : channel;
+    }
+
+    private boolean isParkedForAnother(AuditEntry entry) {
+        return !agree(
+                in.optional("consumer"),
+                entry.channel().flatMap(ParkingChannel::parse).map(ParkingChannel::consumer));
     }
 
     private String stored(String aggregateId) {

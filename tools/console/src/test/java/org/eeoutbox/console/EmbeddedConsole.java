@@ -65,6 +65,9 @@ abstract class EmbeddedConsole {
                 && route != OperatorAction.RESUME_CONSUMER) {
             values.remove("consumer");
         }
+        if (route == OperatorAction.DISCARD_UNPUBLISHED) {
+            values.put("until", "2999-01-01");
+        }
         values.keySet().retainAll(route.parameters());
         return new Parameters(values);
     }
@@ -73,6 +76,8 @@ abstract class EmbeddedConsole {
     static void makePossible(OperatorAction action) {
         if (action == OperatorAction.RESUME) {
             TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+        } else if (action == OperatorAction.RETRY_ALL) {
+            TABLES.postpone("retry", "ConnectException");
         } else if (action == OperatorAction.REPROCESS) {
             TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
         } else if (action == OperatorAction.PAUSE_CONSUMER) {
@@ -194,6 +199,9 @@ abstract class EmbeddedConsole {
 
         @Override
         public List<SlowCall> slowCalls() {
+            if (!relayed.isEmpty() && !relayed.containsKey(Tables.MARKUP)) {
+                return List.of();
+            }
             return List.of(
                     new SlowCall(Tables.MARKUP, Tables.MARKUP, "Mailer.send", Tables.MARKUP, Duration.ofSeconds(75)));
         }

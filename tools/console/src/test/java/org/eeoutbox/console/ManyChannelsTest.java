@@ -40,7 +40,7 @@ class ManyChannelsTest extends EmbeddedConsole {
         Instant now = Instant.now();
         List<Sample> samples = new ArrayList<>();
         for (int age = 59; age >= 0; age--) {
-            double wave = 1 + Math.sin(age * perSecond / 30) / 4;
+            double wave = 1 + Math.sin(age * perSecond / 90) / 4;
             samples.add(new Sample(
                     now.minusSeconds(5L * age), perSecond * wave, Duration.ofMillis((long) (lagMillis * wave))));
         }

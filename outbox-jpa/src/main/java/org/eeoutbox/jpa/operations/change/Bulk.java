@@ -29,7 +29,7 @@ import org.eeoutbox.spi.ShardId;
  */
 public record Bulk(Operator operator, Intent intent, String name, Action action) {
 
-    private static final int PAGE = 1_000;
+    static final int PAGE = 1_000;
     private static final int TRANSACTION = 100;
 
     /** What is done with each event, under its shard's lock. */
@@ -39,8 +39,8 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
 
     public BulkOutcome run(EventCriteria criteria, Consumer<BulkOutcome> progress) {
         if (criteria.state() != EventState.QUARANTINED) {
-            throw new OutboxOperationException(
-                    "Bulk operations need quarantined events, but the criteria select " + criteria.state() + " ones.");
+            throw new OutboxOperationException("Bulk operations need quarantined events, but the criteria select "
+                    + criteria.state() + " ones." + " For pending or waiting events, use discardUnpublished or retry.");
         }
         BulkCounts counts = new BulkCounts("changed by someone else meanwhile");
         // The operator cannot have seen an event that is quarantined while this runs.
@@ -54,7 +54,7 @@ public record Bulk(Operator operator, Intent intent, String name, Action action)
     }
 
     /** Sorts each shard's rows by position, so that an aggregate's events keep their order. */
-    private static List<List<LocatedEvent>> batches(List<LocatedEvent> page) {
+    static List<List<LocatedEvent>> batches(List<LocatedEvent> page) {
         Map<ShardId, List<LocatedEvent>> shards =
                 new TreeMap<>(comparing(ShardId::channel).thenComparing(ShardId::shard));
         page.stream()

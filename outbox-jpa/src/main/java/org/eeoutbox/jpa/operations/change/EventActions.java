@@ -3,17 +3,12 @@ package org.eeoutbox.jpa.operations.change;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.internal.consumer.ParkingChannel;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
-import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
-import org.eeoutbox.jpa.operations.audit.SkippedCopy;
 import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -78,24 +73,12 @@ public final class EventActions {
     private static Decision discard(Session session, LocatedEvent row, int pending) throws SQLException {
         EventInfo event = row.info();
         boolean blocks = isBlocker(session, row);
-        Optional<SkippedCopy> copy = SkippedCopy.of(session, event);
-        Optional<ParkingChannel> parked = ParkingChannel.parse(event.aggregate().channel());
-        Map<String, String> headers = parked.isPresent() ? session.events().headers(event.id()) : Map.of();
-        Optional<String> origin = Audit.originId(headers, event.aggregate());
+        DiscardedEvent discarded = DiscardedEvent.read(session, row);
         Transitions transitions = session.transitions(row.shardId());
         transitions.discard(event.id(), event.state());
         Unblocked freed =
                 blocks ? withPending(transitions.skip(event.aggregate(), event.id()), pending) : Unblocked.NONE;
-        String explanation = ReleasedSentences.discard(event)
-                + parked.map(channel -> " to the consumer '" + channel.consumer() + "'")
-                        .orElse("")
-                + (freed.count() > 0 ? "; events unblocked: " + freed.describe() + "." : ".");
-        if (parked.isPresent()) {
-            explanation +=
-                    " It was a " + (ReprocessRequest.isMarked(headers) ? "request to reprocess " : "parked copy of ")
-                            + origin.map("event "::concat).orElse("an event") + ". Other consumers are not affected.";
-        }
-        return Decision.done(row, explanation).skipping(copy).withOrigin(origin).discarding(event);
+        return discarded.decision(freed);
     }
 
     /** Adds the successors that were still pending. */

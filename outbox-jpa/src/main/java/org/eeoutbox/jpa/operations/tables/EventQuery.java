@@ -21,7 +21,10 @@ import org.eeoutbox.operations.Page;
 public record EventQuery(EventCriteria criteria, Fragment condition) {
 
     public static EventQuery of(EventCriteria criteria) {
-        String since = "e." + StateTable.of(criteria.state()).since();
+        return of(criteria, "e." + StateTable.of(criteria.state()).since());
+    }
+
+    private static EventQuery of(EventCriteria criteria, String since) {
         Optional<String> storedId = criteria.aggregateId().map(id -> new QualifiedId(criteria.tenant(), id).stored());
         Fragment condition = Fragment.EMPTY
                 .andIfPresent(TenantRows.ID_MATCHES, criteria.tenant().map(TenantRows::idsOf))
@@ -38,6 +41,15 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
                     "e.reason IN (?, ?) AND e.available_at IS NOT NULL", Waiting.SCHEDULED, Waiting.DELAYED);
         }
         return new EventQuery(criteria, condition);
+    }
+
+    /**
+     * The criteria as a condition for every table of unpublished events. It reads only columns that a move between them keeps, so
+     * times are those of the events' occurrence, and a consumer selects only its parked events.
+     */
+    public static Fragment inAnyState(Session session, EventCriteria criteria) throws SQLException {
+        EventQuery query = of(criteria, "e.occurred_at");
+        return query.condition.and(query.byConsumer(session, /* withConsumer= */ false));
     }
 
     public EventQuery and(String text, Object... values) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
@@ -42,7 +43,9 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
         if (!canBeRecorded(sql)) {
             return skipped > 0;
         }
-        return !areRecorded(skipped) || (isRecorded(position) && !isEarlierParked(event, position, consumer));
+        return !areRecorded(skipped)
+                || ((isRecorded(position) || isDiscardedForAll(position))
+                        && !isEarlierParked(event, position, consumer));
     }
 
     /** An event that is late already does not count. */
@@ -75,6 +78,19 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
         return sql.exists(audit("id")
                 .and("origin_source = ?", source(successor))
                 .and("origin_sequence = ?", successor.previousSequence().orElseThrow()));
+    }
+
+    /** An event that is discarded behind an unpublished one cannot pass its predecessor on to an event that is fired later. */
+    private boolean isDiscardedForAll(Position successor) throws SQLException {
+        AggregateKey key = aggregate();
+        ParkingChannel parked = ParkingChannel.parse(key.channel()).orElse(null);
+        return parked != null
+                && sql.exists("SELECT 1 FROM outbox_schema WHERE version = 7")
+                && sql.exists(Fragment.of("SELECT id FROM outbox_audit")
+                        .where(AggregateClause.of(parked.channel(), key.type(), key.id()))
+                        .and(
+                                "action = 'discard' AND event_sequence = ?",
+                                successor.previousSequence().orElseThrow()));
     }
 
     private boolean areRecorded(long lastCopies) throws SQLException {

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.store.state;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.jpa.dialect.ClaimReader;
@@ -82,7 +81,7 @@ public final class BlockedQueues {
             returnToPending(range(key, 0, queue.get(queue.size() - 1).position()));
         } else {
             Entry head = queue.get(0);
-            long previous = block != null && block.isLeftOutBefore(OptionalLong.of(head.sequence()))
+            long previous = block != null && block.isLeftOutBefore(head.sequence(), head.previousSequence())
                     ? block.previousSequence()
                     : head.previousSequence();
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = CURRENT_TIMESTAMP,"

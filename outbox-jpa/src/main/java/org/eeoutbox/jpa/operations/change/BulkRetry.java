@@ -1,0 +1,112 @@
+package org.eeoutbox.jpa.operations.change;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.backlog.RequestedWaits;
+import org.eeoutbox.jpa.store.state.DiagnosisColumns;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.eeoutbox.spi.ShardId;
+
+/** Makes the retries of many events due, and explains what else they wait for. For one run. */
+public final class BulkRetry {
+
+    private final Operator operator;
+    private final Intent intent;
+
+    private final Set<String> channels = new TreeSet<>();
+    private long matched;
+    private long done;
+    private boolean circuitOpen;
+
+    public BulkRetry(Operator operator, Intent intent) {
+        this.operator = operator;
+        this.intent = intent;
+    }
+
+    public Outcome run(EventCriteria criteria) {
+        if (criteria.state() != EventState.WAITING) {
+            throw new OutboxOperationException("A retry needs waiting events, but the criteria select "
+                    + criteria.state() + " ones. Republish quarantined events.");
+        }
+        // If a running event were due, another node would call its consumer a second time.
+        EventQuery.of(criteria)
+                .and("e.reason IN (?, ?) AND e.error_kind <> ?", Waiting.RETRY, Waiting.REPLAY, Failed.RUNNING)
+                .forEachPage(operator, Bulk.PAGE, page -> Bulk.batches(page).forEach(this::retry));
+        if (done > 0) {
+            return new Outcome(true, operator.run("read the pauses", this::explain));
+        }
+        return Audit.decide(
+                operator,
+                "retry",
+                "events",
+                intent,
+                session -> Decision.rejected(
+                        matched == 0 ? explainNone(session, criteria) : explain(session), null, null));
+    }
+
+    private void retry(List<LocatedEvent> rows) {
+        done += operator.run("retry events", intent.dryRun(), session -> makeDue(session, rows));
+        matched += rows.size();
+        channels.add(rows.get(0).aggregate().channel());
+        circuitOpen |= rows.stream().anyMatch(row -> EventActions.waitsFor(row.info(), RequestedWaits.CIRCUIT_OPEN));
+    }
+
+    /** Leaves out an event that has been tried or reserved since it was listed, which has changed its due time. */
+    private int makeDue(Session session, List<LocatedEvent> rows) throws SQLException {
+        ShardId shard = rows.get(0).shardId();
+        session.lock(shard);
+        int changed = 0;
+        for (LocatedEvent listed : rows) {
+            LocatedEvent row = session.events().live(listed.id()).orElse(null);
+            if (row != null
+                    && row.info().waiting().equals(listed.info().waiting())
+                    && session.transitions(shard).makeDue(row.id())) {
+                String detail = Audit.subject(session, row.aggregate(), row.id()) + " is due for its retry.";
+                Audit.writeWithOrigin(session, "retry", intent, Decision.done(row, detail));
+                changed++;
+            }
+        }
+        return changed;
+    }
+
+    private String explain(Session session) throws SQLException {
+        StringBuilder text = new StringBuilder("Events whose retry is brought forward to now: " + done + ".");
+        if (matched > done) {
+            text.append(" Already due, or tried meanwhile: " + (matched - done) + ".");
+        }
+        for (String channel : channels) {
+            if (session.isRelayPaused(channel) || session.stoppedChannels().containsKey(channel)) {
+                text.append(" Those of '" + channel + "' are retried " + session.soon(channel) + ".");
+            }
+        }
+        if (circuitOpen) {
+            text.append(" Some wait for an open circuit breaker, which only a successful call closes."
+                    + " It tries one event every few seconds, and the others follow its first success.");
+        }
+        return text.toString();
+    }
+
+    private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
+        String text = "No matching event waits for a retry. Quarantined events need 'republish'."
+                + " A broker's message that is not parked waits in its node's memory, and a restart retries it.";
+        if (criteria.consumer().isPresent() && !session.hasVersion(DiagnosisColumns.CONSUMER_VERSION)) {
+            return text
+                    + " On this schema version a consumer matches only parked events, so select the others by their channel.";
+        }
+        return text;
+    }
+}

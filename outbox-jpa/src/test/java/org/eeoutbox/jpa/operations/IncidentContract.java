@@ -1,0 +1,227 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.eeoutbox.jpa.operations.OutboxTables.Event;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.DiscardReport;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.spi.OutboxStore.Claim;
+import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Discarding events in any state, and retrying many at once, with the production roles. */
+abstract class IncidentContract extends StackTraceContract {
+
+    private static final EventCriteria ORDERS =
+            EventCriteria.in(EventState.WAITING).channel("orders");
+    private static final EventCriteria WRONG = ORDERS.type("order.wrong");
+    private static final String LATER = "2999-01-01T00:00:00Z";
+
+    private static Event wrong(String aggregate, int sequence) {
+        return Event.of(aggregate, sequence).ofType("order.wrong");
+    }
+
+    private DiscardReport previewAndDiscard() throws SQLException {
+        int audited = count("outbox_audit");
+        DiscardReport preview = operations.discardUnpublished(WRONG, WHY.asDryRun(), step -> {});
+        DiscardReport result = operations.discardUnpublished(WRONG, WHY, step -> {});
+        assertThat(result.outcome()).isEqualTo(preview.outcome());
+        assertThat(result.notes()).isEqualTo(preview.notes());
+        assertThat(result.outcome().done()).isEqualTo(count("outbox_audit") - audited);
+        return result;
+    }
+
+    /** Each aggregate is named after which of its four events are wrong. Its fifth is fired after the discard. */
+    @ParameterizedTest
+    @ValueSource(strings = {"pending", "retry", "quarantined"})
+    void everyChoiceOfEventsLeavesNoGapButThoseThatThePreviewCounts(String first) throws SQLException {
+        List<String> aggregates = IntStream.range(16, 32)
+                .mapToObj(bits -> Integer.toBinaryString(bits).substring(1))
+                .toList();
+        for (String aggregate : aggregates) {
+            for (int sequence = 1; sequence <= 4; sequence++) {
+                Event event = aggregate.charAt(sequence - 1) == '1'
+                        ? wrong(aggregate, sequence)
+                        : Event.of(aggregate, sequence);
+                if (first.equals("pending") || sequence == 4) {
+                    tables.pending(event);
+                } else if (sequence > 1) {
+                    tables.blocked(event);
+                } else {
+                    tables.block(
+                            first.equals("retry")
+                                    ? tables.retry(event, LATER, 1)
+                                    : tables.quarantined(event, "kind", "error"),
+                            0,
+                            true);
+                }
+            }
+        }
+
+        DiscardReport report = previewAndDiscard();
+
+        assertThat(report.outcome()).isEqualTo(new BulkOutcome(32, 32, Map.of()));
+        assertThat(report.notes())
+                .anyMatch(note -> note.contains("earlier unpublished one: 7."))
+                .anyMatch(note -> note.contains("not paused"));
+        for (String aggregate : aggregates) {
+            if (aggregate.endsWith("0") || aggregate.equals("1111")) {
+                tables.pending(Event.of(aggregate, 5));
+            }
+        }
+        operations.retry(ORDERS, WHY);
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), WHY, step -> {});
+        drain();
+        for (String aggregate : aggregates) {
+            Long[] gone = IntStream.range(0, 4)
+                    .filter(i -> aggregate.charAt(i) == '1')
+                    .mapToObj(i -> i + 1L)
+                    .toArray(Long[]::new);
+            assertPublished(aggregate, aggregate.endsWith("0") || aggregate.equals("1111") ? 5 : 4, gone);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 1_030})
+    void aLaterSkipAlsoLeavesNoGap(int last) throws SQLException {
+        Event poison = queue("a", last);
+        tables.execute("UPDATE outbox_waiting SET type = 'order.wrong' WHERE sequence = 2");
+
+        previewAndDiscard();
+        operations.skip(A, poison.id(), WHY);
+        drain();
+
+        assertPublished("a", last, 1L, 2L);
+        assertThat(tables.rows("SELECT previous_sequence FROM outbox_published WHERE sequence = 3"))
+                .containsExactly("0");
+    }
+
+    @Test
+    void anEarlierSkipIsPassedOnAndItsEventBlocksNothing() throws SQLException {
+        operations.skip(A, queue("a", 2).id(), WHY);
+        tables.execute("UPDATE outbox_event SET type = 'order.wrong'");
+
+        assertThat(previewAndDiscard().notes()).noneMatch(note -> note.contains("gap"));
+        tables.pending(Event.of("a", 3));
+        drain();
+
+        assertPublished("a", 3, 1L, 2L);
+        assertThat(count("outbox_quarantine")).isOne();
+    }
+
+    @Test
+    void aLongQueueIsDiscardedInStepsThatSpareNewerEvents() throws SQLException {
+        queue("a", 1_602);
+        tables.execute("UPDATE outbox_waiting SET occurred_at = " + tables.time(LATER) + " WHERE sequence > 1600");
+        List<Long> steps = new ArrayList<>();
+
+        operations.discardUnpublished(ORDERS, WHY, step -> steps.add(step.done()));
+        drain();
+
+        assertThat(steps).containsExactly(500L, 1_000L, 1_500L, 1_600L);
+        assertThat(published)
+                .map(event -> event.previousSequence().orElseThrow())
+                .containsExactly(0L, 1_601L);
+    }
+
+    @Test
+    void anAckAfterTheDiscardLosesNoOtherEvent() throws SQLException {
+        tables.pending(wrong("a", 1));
+        tables.pending(Event.of("a", 2));
+        Claim inFlight = claim(1);
+        inFlight.close();
+
+        previewAndDiscard();
+        assertThat(relay().settle(SHARD, Outcome.published(inFlight.events()))).isZero();
+        drain();
+
+        assertPublished("a", 2, 1L);
+    }
+
+    @Test
+    void scheduledAndUnorderedEventsAreDiscardedButReplaysAreNot() throws SQLException {
+        tables.pending(Event.unordered("a").ofType("order.wrong"));
+        tables.retry(Event.unordered("scheduled").ofType("order.wrong").in(-1), LATER, 0);
+        tables.retry(wrong("replay", 1), LATER, 0);
+        tables.execute("UPDATE outbox_waiting SET reason = aggregateid");
+        operations.pause("orders", WHY);
+
+        DiscardReport report = previewAndDiscard();
+
+        assertThat(report.notes()).containsExactly("By state: 1 pending, 1 scheduled.");
+        assertThat(report.outcome().matched()).isEqualTo(3);
+        assertThat(tables.rows("SELECT reason FROM outbox_waiting")).containsExactly("replay");
+        assertThat(count("outbox_blocked") + count("outbox_event")).isZero();
+    }
+
+    @Test
+    void eventsThatNoRelayPublishesAreKept() throws SQLException {
+        tables.pending(wrong("a", 1).in(9));
+        assertThat(previewAndDiscard().outcome().passedOver())
+                .containsOnlyKeys("no relay has registered their channel");
+
+        tables.pending(wrong("b", 1));
+        tables.execute("UPDATE outbox_channel SET " + Publisher.SWITCH);
+        assertThat(previewAndDiscard().outcome().passedOver().keySet())
+                .singleElement()
+                .asString()
+                .contains("external reader");
+        assertThat(count("outbox_event")).isEqualTo(2);
+    }
+
+    @Test
+    void unsuitableCriteriaAreRejected() {
+        for (EventCriteria criteria :
+                List.of(ORDERS.errorKind("Timeout"), ORDERS.scheduled(), EventCriteria.in(EventState.PUBLISHED))) {
+            assertThatThrownBy(() -> operations.discardUnpublished(criteria, WHY, step -> {}))
+                    .hasMessageContaining("cannot be discarded");
+        }
+        assertThatThrownBy(() -> operations.retry(EventCriteria.in(EventState.QUARANTINED), WHY))
+                .hasMessageContaining("Republish");
+    }
+
+    @Test
+    void aRetrySparesRunningCallsAndSchedulesAndNamesAPause() throws SQLException {
+        for (String reason : List.of("retry", "running", "delayed", "replay")) {
+            tables.retry(Event.unordered(reason), LATER, 2);
+        }
+        tables.execute("UPDATE outbox_waiting SET reason = aggregateid");
+        tables.execute("UPDATE outbox_waiting SET error_kind = 'running' WHERE reason IN ('running', 'replay')");
+        operations.pause("orders", WHY);
+
+        assertThat(operations.retry(ORDERS, WHY).explanation())
+                .contains("now: 1.", "once the channel 'orders' is resumed")
+                .doesNotContain("breaker", "Already");
+
+        assertThat(tables.rows(
+                        "SELECT reason, attempts FROM outbox_waiting WHERE available_at < " + tables.time(LATER)))
+                .containsExactly("retry 2");
+        assertThat(operations.retry(ORDERS, WHY).explanation()).contains("now: 0.", "meanwhile: 1.");
+        assertThat(tables.rows("SELECT aggregateid FROM outbox_audit WHERE action = 'retry' AND done = TRUE"))
+                .containsExactly("retry");
+    }
+
+    @Test
+    void aRetrySparesAnEventThatWasReservedAfterItWasListed() throws SQLException {
+        tables.retry(Event.unordered("a"), LATER, 1);
+        DataSource racing = BeforeStatement.watching(
+                as("outbox_operator"),
+                "outbox_shard",
+                statement -> tables.execute("UPDATE outbox_waiting SET reason = 'running', error_kind = 'running'"));
+
+        assertThat(operations(racing).retry(ORDERS, WHY).done()).isFalse();
+        assertThat(step(10)).isZero();
+    }
+}
