@@ -39,6 +39,8 @@ final class Tables {
     void reset() {
         ConsoleRoute.names("event waiting quarantine published blocked audit channel shard inbox consumer subscription")
                 .forEach(table -> sql("DELETE FROM outbox_" + table));
+        // A version that an earlier test has removed and restored would look like an upgrade.
+        sql("UPDATE outbox_schema SET applied_at = NOW() WHERE version > 0");
         sql("INSERT INTO outbox_channel (channel, shards) VALUES (?, 1)", MARKUP);
         sql("INSERT INTO outbox_shard (channel, shard) VALUES (?, 0)", MARKUP);
         sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES (?, '1')", MARKUP);
