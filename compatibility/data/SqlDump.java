@@ -45,6 +45,8 @@ final class SqlDump {
                 dump.rows("outbox_subscription");
             }
             if (dump.hasVersion(8)) {
+                dump.rows("outbox_rollout");
+                dump.rows("outbox_served");
                 dump.rows("outbox_node");
                 dump.rows("outbox_call");
             }

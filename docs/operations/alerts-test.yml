@@ -237,6 +237,21 @@ tests:
         exp_samples:
           - {labels: '{channel="orders", consumer="shipping"}', value: 1}
           - {labels: '{channel="invoices", consumer="mailer"}', value: 1}
+  - name: the events of a renamed channel are reported once for all nodes, but not another application's restart
+    interval: 1m
+    input_series:
+      - {series: 'outbox_unserved_events{instance="a"}', values: '0 9x3 0x4 5x9 0x5'}
+      - {series: 'outbox_unserved_events{instance="b"}', values: '0 9x3 0x4 5x9 0x5'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: OutboxChannelHasNoRelay}
+      - eval_time: 17m
+        alertname: OutboxChannelHasNoRelay
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "5 events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
+              runbook_url: "docs/operations/runbook.md#backlog"
+      - {eval_time: 22m, alertname: OutboxChannelHasNoRelay}
   - name: a stopped consumer is reported with its calls and the node to restart, unless it is paused
     interval: 1m
     input_series:

@@ -41,6 +41,13 @@ groups:
         annotations:
           summary: "{{ $value }} of the tenants' databases cannot be used; their events are not published."
           runbook_url: "docs/operations/runbook.md#a-tenants-database-fails"
+      - alert: OutboxChannelHasNoRelay
+        expr: max(outbox_unserved_events) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
+          runbook_url: "docs/operations/runbook.md#backlog"
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}

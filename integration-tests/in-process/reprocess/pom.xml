@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.reprocess</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>CrashLoopIT,LongTransactionsIT,ConnectionPoolIT,PostgreSqlReprocessIT,PostgreSqlPauseIT,PausedAfterFailureIT,PostgreSqlLatin1IT,PostgreSqlSharedEventIT,*BatchEndingsIT, MySqlCaughtDeadlockIT, FailingApiCallsIT</it.smoke>
+    <it.smoke>PostgreSqlReleaseIT,CrashLoopIT,LongTransactionsIT,ConnectionPoolIT,PostgreSqlReprocessIT,PostgreSqlPauseIT,PausedAfterFailureIT,PostgreSqlLatin1IT,PostgreSqlSharedEventIT,*BatchEndingsIT, MySqlCaughtDeadlockIT, FailingApiCallsIT</it.smoke>
   </properties>
 
   <dependencyManagement>
@@ -39,6 +39,17 @@
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-simulation</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

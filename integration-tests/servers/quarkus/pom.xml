@@ -96,6 +96,7 @@
                 <exclude>**/ordinary/Servers.java</exclude>
                 <exclude>**/ordinary/ShopContract.java</exclude>
                 <exclude>**/ordinary/shop/**</exclude>
+                <exclude>**/ordinary/hooks/**</exclude>
                 <exclude>%regex[.*/ordinary/(?!Quarkus)[^/]*IT.java]</exclude>
               </testExcludes>
             </configuration>

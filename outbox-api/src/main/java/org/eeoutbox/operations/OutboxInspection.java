@@ -174,6 +174,15 @@ public interface OutboxInspection {
     }
 
     /**
+     * Lists the periods in which running consumers have missed events, until those are replayed or a day has passed.
+     *
+     * @return by channel, consumer and type; none before schema version 8, and in a store other than the default one
+     */
+    default List<ConsumerGap> consumerGaps() {
+        return List.of();
+    }
+
+    /**
      * Lists the audit log, newest first.
      *
      * @param event restricts the list to one event and its parked copies; empty for all entries

@@ -31,6 +31,7 @@ class ArchitectureTest {
             ".store.state",
             ".store.copies",
             ".store.backlog",
+            ".store.rollout",
             ".store.relay",
             ".retention",
             ".db.h2",

@@ -46,6 +46,8 @@ public final class SchemaVersions {
             sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
             sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
             sql.execute("DROP TABLE outbox_subscription");
+            sql.execute("DROP TABLE outbox_rollout");
+            sql.execute("DROP TABLE outbox_served");
             sql.execute("DROP TABLE outbox_node");
             sql.execute("DROP TABLE outbox_call");
             sql.execute("DELETE FROM outbox_schema WHERE version IN (7, 8)");

@@ -1,5 +1,7 @@
 package org.eeoutbox.internal.tenant;
 
+import java.time.Duration;
+import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
@@ -68,4 +70,16 @@ public interface Store {
      * @return the result of one probe
      */
     boolean isAvailable();
+
+    /**
+     * Records the channels that this node's relay has, and logs those that no relay has although their events are overdue.
+     *
+     * @param served the relay's channels
+     * @param validity how long they count as served without another call
+     * @return the number of due events on the logged channels
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    default long checkUnserved(Set<String> served, Duration validity) {
+        return 0;
+    }
 }

@@ -133,6 +133,14 @@ public enum ConsumerLog implements LogMessage {
             Level.WARNING,
             "The method %s.%s receives nothing, since @Incoming stands only in the interface %s. Put it on the bean's method."),
     STORE_RELEASED(363, Level.INFO, "Channel '%s' no longer holds back the events of the store '%s'."),
+    UNPINNED_QUEUE(
+            388,
+            Level.INFO,
+            "The %s of channel '%s' is derived from its consumers' names, and with a new one the backlog of the old one would stay unread. This line pins it: %s=%s"),
+    DERIVED_QUEUE(
+            389,
+            Level.WARNING,
+            "The %s of channel '%s' is named after a class. If that class is renamed or moved, its backlog stays unread. Add this line to the configuration: %s=%s"),
     UNPINNED_GROUP(
             364,
             Level.INFO,

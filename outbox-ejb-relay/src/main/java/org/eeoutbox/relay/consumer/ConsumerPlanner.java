@@ -321,15 +321,27 @@ public final class ConsumerPlanner {
                         .map(group -> ", in the group '" + group + "'")
                         .orElse("");
         notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
-        if (source.defaults().containsKey("group.id")
-                && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
-                        .value("group.id")
-                        .isEmpty()) {
-            ConsumerLog advice =
-                    facts.groupName(channel).isEmpty() ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
+        boolean afterClass = facts.groupName(channel).isEmpty();
+        if (isDerived(source, "group.id")) {
+            ConsumerLog advice = afterClass ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
             notices.add(Notice.of(advice, channel, source.prefix(), facts.group(channel)));
         }
+        ConsumerLog pin = afterClass ? ConsumerLog.DERIVED_QUEUE : ConsumerLog.UNPINNED_QUEUE;
+        if (isDerived(source, "queue.name")) {
+            notices.add(Notice.of(pin, "queue", channel, source.prefix() + "queue.name", facts.group(channel)));
+        }
+        if (isDerived(source, "subscription") && Declarations.isTopic(source)) {
+            notices.add(
+                    Notice.of(pin, "subscription", channel, source.prefix() + "subscription", facts.group(channel)));
+        }
         return notices;
+    }
+
+    private boolean isDerived(ChannelProperties source, String attribute) {
+        return source.defaults().containsKey(attribute)
+                && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
+                        .value(attribute)
+                        .isEmpty();
     }
 
     private static boolean hasConnector(ChannelProperties channel) {

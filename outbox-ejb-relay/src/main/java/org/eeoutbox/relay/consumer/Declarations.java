@@ -51,13 +51,16 @@ public record Declarations(List<ConsumerPlan> plans, ConsumerFacts facts, Config
     }
 
     /** A JMS queue has no subscription, whatever the default says. */
-    private static Optional<String> group(ChannelProperties incoming) {
-        boolean topic = incoming.value("destination-type")
+    static boolean isTopic(ChannelProperties incoming) {
+        return incoming.value("destination-type")
                 .filter(type -> type.matches("(?i).*topic"))
                 .isPresent();
+    }
+
+    private static Optional<String> group(ChannelProperties incoming) {
         return incoming.value("group.id")
                 .or(() -> incoming.value("queue.name"))
-                .or(() -> incoming.value("subscription").filter(name -> topic));
+                .or(() -> incoming.value("subscription").filter(name -> isTopic(incoming)));
     }
 
     private Set<String> inProfiles(String direction, String channel, String rest) {

@@ -10,6 +10,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 
@@ -98,6 +99,15 @@ public final class TypedConsumer {
             types.add(type);
         }
         return Optional.of(types);
+    }
+
+    /** The same types, each with whether a replay could repeat its effect. */
+    public List<Rollouts.Interest> interests() {
+        boolean once = methods.stream()
+                .allMatch(each -> each.traits().idempotent() && !each.traits().hasFallback());
+        return types().orElse(Set.of(Rollouts.ANY_TYPE)).stream()
+                .map(type -> new Rollouts.Interest(new Rollouts.Events(channel.name(), type), name, once))
+                .toList();
     }
 
     /** The first of its methods that takes an event. Throws if it selects by a type that the event lacks. */

@@ -25,6 +25,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.tenant.Store;
@@ -323,6 +324,15 @@ public final class DeliveryEngine {
             }
             return requireNonNullElseGet(delivery.get(), () -> channel.received(event));
         };
+    }
+
+    /** What the consumers of the local channels take. */
+    public List<Rollouts.Interest> localInterests() {
+        return registry.channels().stream()
+                .filter(ConsumerChannel::isLocal)
+                .flatMap(channel -> channel.consumers().stream())
+                .flatMap(consumer -> consumer.interests().stream())
+                .toList();
     }
 
     /** The names of each channel's consumers. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelDeployment;
@@ -72,6 +73,16 @@ public final class BeanParts implements NodeParts {
         return beans.select(Stores.class).stream()
                 .filter(stores -> stores.tenants().isPresent())
                 .findFirst();
+    }
+
+    @Override
+    public Optional<Stores> stores() {
+        return beans.select(Stores.class).stream().findFirst();
+    }
+
+    @Override
+    public Optional<Rollouts> rollouts() {
+        return beans.select(Rollouts.class).stream().findFirst();
     }
 
     @Override

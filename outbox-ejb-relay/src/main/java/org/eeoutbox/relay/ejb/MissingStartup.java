@@ -49,7 +49,7 @@ class MissingStartup implements EventContext<Startup>, EventMetadata {
         initializedAt = OptionalLong.of(System.nanoTime());
     }
 
-    void started(@Observes @Priority(Integer.MIN_VALUE) Startup event) {
+    void started(@Observes @Priority(HookExtension.FIRST) Startup event) {
         started.set(true);
     }
 
@@ -95,7 +95,7 @@ class MissingStartup implements EventContext<Startup>, EventMetadata {
         return Startup.class;
     }
 
-    private static boolean isOwn(Class<?> type) {
+    static boolean isOwn(Class<?> type) {
         return type.getName().matches(OWN_CLASSES)
                 && !ApplicationLoader.isOfAnother(MissingStartup.class, type.getClassLoader());
     }

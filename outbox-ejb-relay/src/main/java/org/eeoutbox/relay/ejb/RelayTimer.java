@@ -44,6 +44,9 @@ public abstract class RelayTimer {
     @Inject
     private MissingStartup startup;
 
+    @Inject
+    private HookExtension hooks;
+
     @Resource(lookup = "java:comp/DefaultManagedThreadFactory")
     private ManagedThreadFactory threads;
 
@@ -69,7 +72,9 @@ public abstract class RelayTimer {
     void start() {
         ManagedThreads host = new ManagedThreads(
                 threads == null ? unnamedThreads : threads, contexts == null ? unnamedContexts : contexts);
+        running.holdConsumers();
         node = running.start(plan, beans, host, this::repeat);
+        hooks.connect(running::releaseConsumers, node::stop);
         health.report(node::status);
     }
 
@@ -82,6 +87,7 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             startup.replaceIfOverdue(System.nanoTime());
+            hooks.tick();
             tasks.get(timer.getInfo()).run();
         });
     }

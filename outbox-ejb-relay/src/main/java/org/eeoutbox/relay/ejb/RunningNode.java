@@ -2,7 +2,10 @@ package org.eeoutbox.relay.ejb;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
+import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
@@ -43,6 +46,7 @@ public class RunningNode implements RelayStatus {
     private volatile Optional<Node> node = Optional.empty();
     private Optional<LogStanding> wal = Optional.empty();
     private boolean applicationStarted;
+    private boolean held;
 
     /** For CDI. */
     protected RunningNode() {}
@@ -70,17 +74,45 @@ public class RunningNode implements RelayStatus {
         RelayLog.RELEASE.log(Release.name());
         wal.ifPresent(started::walChanged);
         node = Optional.of(started);
-        if (applicationStarted) {
+        if (applicationStarted && !held) {
             started.startConsumers();
         }
     }
 
+    /** Makes the consumers also wait for {@link #releaseConsumers}. Call it before the start. */
+    public synchronized void holdConsumers() {
+        held = true;
+    }
+
+    /** Ends that wait. */
+    public synchronized void releaseConsumers() {
+        if (held && applicationStarted) {
+            node.ifPresent(Node::startConsumers);
+        }
+        held = false;
+    }
+
     /** Consumers start after the application's own observers. Servers differ in whether those come before the EJB's start. */
     synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
-        if (!applicationStarted) {
+        if (!applicationStarted && !held) {
             node.ifPresent(Node::startConsumers);
         }
         applicationStarted = true;
+    }
+
+    /** Consumers stop before the application's own observers, which may close what they use. The host may have stopped them already. */
+    void applicationStopping(
+            @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(HookExtension.FIRST) Shutdown event) {
+        node.ifPresent(Node::stop);
+    }
+
+    /** Some containers fire this before {@link Shutdown}, or instead of it. */
+    void contextEnding(
+            @Observes(notifyObserver = Reception.IF_EXISTS)
+                    @Priority(HookExtension.FIRST)
+                    @BeforeDestroyed(ApplicationScoped.class)
+                    Object context) {
+        node.ifPresent(Node::stop);
     }
 
     void committed(@Observes CommittedEvents commit) {

@@ -38,6 +38,8 @@ public enum Metric {
     BREAKER(Kind.GAUGE, "outbox.breaker.open", "1 while the channel is unavailable to this node", "channel"),
     /** Stores that need an operator's attention. */
     STORES_FAILING(Kind.GAUGE, "outbox.stores.failing", "Listed stores that this node cannot use"),
+    /** As after a rename. The log names the channels. */
+    UNSERVED(Kind.GAUGE, "outbox.unserved.events", "Overdue events of channels that no relay has, cluster-wide"),
     /** Set by the adaptive throttle. */
     THROTTLE_LIMIT(
             Kind.GAUGE,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.relay.CommittedEvents;
+import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
@@ -51,6 +52,9 @@ public final class Node {
     private final Cleanup reading = new Cleanup();
     private volatile Optional<String> walState = Optional.empty();
 
+    /** A server's timers and the application's commits go on after the stop, until the application has ended. */
+    private volatile boolean stopping;
+
     private Node(NodeParts parts, Host host) {
         this.plan = parts.plan();
         this.parts = parts;
@@ -69,7 +73,7 @@ public final class Node {
                 settings.map(RelaySettings::heartbeat).orElse(DEFAULT_TICK),
                 settings.flatMap(RelaySettings::idlePoll),
                 relaying.map(RelaySettings::stopGrace).orElse(DEFAULT_GRACE));
-        stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::clean, runtime);
+        stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::cleanListed, runtime);
         publishing = relaying.map(any -> new Publishing(parts, host, stores, delivery));
         pace = publishing.map(Publishing::pace).orElseGet(() -> new Pace(host::nanoTime));
         metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers);
@@ -95,6 +99,7 @@ public final class Node {
             throw e;
         }
         node.publishing.ifPresent(Publishing::logStart);
+        node.publishing.ifPresent(Publishing::announce);
         return node;
     }
 
@@ -118,6 +123,9 @@ public final class Node {
 
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
+        if (stopping) {
+            return;
+        }
         delivery.ifPresent(DeliveryEngine::releaseDueRetries);
         delivery.ifPresent(DeliveryEngine::logStoppedConsumers);
         if (publishing.isPresent()) {
@@ -154,11 +162,19 @@ public final class Node {
 
     /** Runs the default store's retention. To be called about once a minute. */
     public void runRetention() {
+        if (stopping) {
+            return;
+        }
         metrics.ifPresent(NodeMetrics::exportInboxes);
         // The relay has reported the outage. An external reader can also fail for reasons of its own.
         if (publishing.isEmpty() || !pace.isUnreachable()) {
             cleaning.unlessRunning(() -> parts.retention().forEach(this::clean));
         }
+    }
+
+    private void cleanListed(Store store) {
+        publishing.ifPresent(each -> each.unserved().checkListed(store));
+        clean(store.housekeeping());
     }
 
     /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
@@ -185,6 +201,9 @@ public final class Node {
 
     /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */
     public void committed(CommittedEvents commit) {
+        if (stopping) {
+            return;
+        }
         metrics.ifPresent(each -> each.captured(commit.captured()));
         if (commit.store().equals(Tenants.DEFAULT_STORE)) {
             pace.skipBackoff();
@@ -224,9 +243,12 @@ public final class Node {
                 plan.ignoredKeys());
     }
 
-    /** Stops within {@code outbox.relay.stop-grace}. */
-    public void stop() {
-        stop(runtime.stopGrace());
+    /** Stops within {@code outbox.relay.stop-grace}. A further call only waits for the first. */
+    public synchronized void stop() {
+        if (!stopping) {
+            stopping = true;
+            stop(runtime.stopGrace());
+        }
     }
 
     /** Stops, and waits so long for acks and running calls. */
@@ -240,6 +262,7 @@ public final class Node {
             relaysStopped.run();
         };
         delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
+        publishing.ifPresent(each -> each.stopped(grace));
         // On some servers the metrics outlive the application.
         metrics.ifPresent(NodeMetrics::close);
     }

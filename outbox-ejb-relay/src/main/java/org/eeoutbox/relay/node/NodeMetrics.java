@@ -64,6 +64,7 @@ final class NodeMetrics {
             Set<String> channels = publishing.map(Publishing::channels).orElse(Set.of());
             NodeMetrics metrics = new NodeMetrics(meter.get(), parts, channels, delivery, receivers);
             publishing.ifPresent(each -> metrics.exportChannels(channels, each.figures(), stores));
+            publishing.ifPresent(each -> metrics.meter.gauge(Metric.UNSERVED, each.unserved()::total));
             metrics.exportStores(stores);
             delivery.ifPresent(metrics::exportCalls);
             metrics.exportInboxes();

@@ -23,7 +23,6 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.eeoutbox.spi.CapturedEvents;
-import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ public final class StoreRunner {
 
     private final boolean listsStores;
     private final StoreListing listing;
-    private final Consumer<Housekeeping> retention;
+    private final Consumer<Store> retention;
     private final StoreRuntime runtime;
     private final LogLimiter errors;
     private final Map<String, SupervisedStore> stores = new ConcurrentSkipListMap<>();
@@ -72,10 +71,9 @@ public final class StoreRunner {
      * Starts nothing yet. Its figures can already be read.
      *
      * @param listing reads the list of stores, and may block; empty if the application cannot have one
-     * @param retention what to do with a listed store's retention
+     * @param retention runs a listed store's retention
      */
-    public StoreRunner(
-            Optional<Supplier<List<Store>>> listing, Consumer<Housekeeping> retention, StoreRuntime runtime) {
+    public StoreRunner(Optional<Supplier<List<Store>>> listing, Consumer<Store> retention, StoreRuntime runtime) {
         this.listsStores = listing.isPresent();
         this.listing = new StoreListing(listing.orElse(List::of), runtime);
         this.retention = retention;

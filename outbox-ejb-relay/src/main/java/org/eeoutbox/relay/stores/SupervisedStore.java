@@ -14,7 +14,6 @@ import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.spi.CapturedEvents;
-import org.eeoutbox.spi.Housekeeping;
 
 /**
  * One listed store on this node: its relay, its polls and its retention. The supervisor's thread starts all of them, and
@@ -172,15 +171,15 @@ final class SupervisedStore {
         return retention;
     }
 
-    void startRetention(Consumer<Housekeeping> work, Runnable ended) {
+    void startRetention(Consumer<Store> work, Runnable ended) {
         cleanedAt = runtime.now();
         retentionDue = false;
         retention = Chore.start(runtime, () -> clean(work), ended);
     }
 
-    private void clean(Consumer<Housekeeping> work) {
+    private void clean(Consumer<Store> work) {
         try {
-            work.accept(store.housekeeping());
+            work.accept(store);
         } catch (OutboxException e) {
             RelayLog.RETENTION_FAILED
                     .inStore(store.name())

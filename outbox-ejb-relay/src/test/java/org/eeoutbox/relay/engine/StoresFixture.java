@@ -249,7 +249,8 @@ abstract class StoresFixture {
                 heartbeat,
                 Optional.empty(),
                 grace);
-        stores = new StoreRunner(Optional.of(() -> listing.get()), retention, runtime);
+        stores = new StoreRunner(
+                Optional.of(() -> listing.get()), store -> retention.accept(store.housekeeping()), runtime);
         relaying = relays.isPresent();
         stores.start(relays);
     }

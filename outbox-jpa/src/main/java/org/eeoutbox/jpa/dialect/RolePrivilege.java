@@ -58,6 +58,7 @@ public record RolePrivilege(
         return switch (relation) {
             case "outbox_subscription" -> "pausing a consumer";
             case "outbox_node", "outbox_call" -> "detecting events that crash a node";
+            case "outbox_rollout", "outbox_served" -> "reporting events that a release leaves behind";
             case "outbox_waiting" -> "cancelling a scheduled event";
             default -> "reprocessing";
         };

@@ -37,11 +37,13 @@ import org.eeoutbox.jpa.operations.view.Summaries;
 import org.eeoutbox.jpa.operations.view.TimelineQuery;
 import org.eeoutbox.jpa.operations.view.Views;
 import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventContent;
@@ -147,6 +149,12 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
         return access().read(VIEWER, "list the paused consumers", Session::subscriptions).stream()
                 .flatMap(row -> row.pause().stream())
                 .toList();
+    }
+
+    @Override
+    public List<ConsumerGap> consumerGaps() {
+        return access().read(
+                        VIEWER, "list what consumers have missed", session -> new RolloutTable(session.sql()).gaps());
     }
 
     @Override

@@ -1,6 +1,29 @@
 -- EE Outbox, MariaDB 10.11 and later, schema version 8. Only adds to version 7, so running nodes keep working.
 -- Run it once after v7.sql, as the owner of the schema. A statement ends with a semicolon at the end of a line.
 
+-- The event types that each local consumer takes, with * for any. Nodes that have the consumer write the remedy, when the
+-- newest of them started, and when one last ran. A node without it writes missed_until when it delivers such an event
+-- after expected_from, and in replaces the name of a consumer of its own that the newer nodes lack.
+CREATE TABLE outbox_rollout (
+  channel       varchar(100) NOT NULL,
+  consumer      varchar(255) NOT NULL,
+  type          varchar(255) NOT NULL,
+  remedy        varchar(30) NOT NULL,
+  started_at    datetime(6) NOT NULL,
+  seen_at       datetime(6) NOT NULL,
+  expected_from datetime(6) NOT NULL,
+  missed_until  datetime(6),
+  replaces      varchar(255),
+  CONSTRAINT outbox_rollout_pk PRIMARY KEY (channel, consumer, type)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin;
+
+-- Until when a channel counts as having a relay. Running relays renew their channels' rows.
+CREATE TABLE outbox_served (
+  channel     varchar(100) NOT NULL,
+  valid_until datetime(6) NOT NULL,
+  CONSTRAINT outbox_served_pk PRIMARY KEY (channel)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin;
+
 -- One row for each run of a node with consumers. The node renews it while it runs, and deletes it at a clean stop.
 CREATE TABLE outbox_node (
   id        uuid NOT NULL,

@@ -98,4 +98,15 @@ EXECUTE next_grant;
 SET @next_grant = IF(@has_nodes, 'GRANT SHOW VIEW ON outbox_call TO outbox_application', 'DO 0');
 PREPARE next_grant FROM @next_grant;
 EXECUTE next_grant;
+
+-- For reporting the events that a release leaves behind, from schema version 8.
+SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE ON outbox_rollout TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE ON outbox_served TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_nodes, 'GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
 DEALLOCATE PREPARE next_grant;

@@ -76,10 +76,12 @@ DO $$ BEGIN
   END IF;
 END $$;
 
--- For detecting events that crash a node.
+-- For detecting events that crash a node, and for reporting those that a release leaves behind.
 DO $$ BEGIN
   IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 8) THEN
     GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node, outbox_call TO outbox_relay;
+    GRANT SELECT, INSERT, UPDATE ON outbox_rollout, outbox_served TO outbox_relay;
+    GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator;
   END IF;
 END $$;
 

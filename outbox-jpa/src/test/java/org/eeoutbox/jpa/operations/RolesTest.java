@@ -55,6 +55,7 @@ class RolesTest {
             "consumers",
             "pausedChannels",
             "pausedConsumers",
+            "consumerGaps",
             "consumersByChannel",
             "affectedConsumers",
             "audit");

@@ -40,6 +40,7 @@ final class StatusCommand extends BaseCommand {
         OutboxInspection inspection = inspection(database.dataSource(environment(), false), checkedNames());
         Overview overview = inspection.overview();
         List<ConsumerPause> pauses = inspection.pausedConsumers();
+        GapReport gaps = new GapReport(inspection.consumerGaps());
         if (isJson()) {
             JsonArrayBuilder channels = Json.createArrayBuilder();
             overview.channels().forEach(channel -> channels.add(json(channel)));
@@ -49,6 +50,7 @@ final class StatusCommand extends BaseCommand {
                     .add("at", overview.at().toString())
                     .add("channels", channels)
                     .add("pausedConsumers", paused)
+                    .add("consumerGaps", gaps.json())
                     .build());
             return 0;
         }
@@ -73,6 +75,7 @@ final class StatusCommand extends BaseCommand {
             new TableReport(out()).table(rows);
         }
         pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
+        gaps.print(out());
         return 0;
     }
 

@@ -18,6 +18,7 @@ import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
@@ -42,6 +43,7 @@ record Queries(Backend backend) {
             Map<String, List<String>> consumers,
             List<String> pausedChannels,
             List<ConsumerPause> pausedConsumers,
+            List<ConsumerGap> consumerGaps,
             List<StalledConsumer> stalledConsumers,
             List<SlowCall> slowCalls,
             List<IncomingSummary> incoming,
@@ -166,6 +168,7 @@ record Queries(Backend backend) {
                 backend.inspection.consumersByChannel(),
                 backend.inspection.pausedChannels(),
                 backend.inspection.pausedConsumers(),
+                backend.inspection.consumerGaps(),
                 backend.relay.stalledConsumers(),
                 backend.relay.slowCalls(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),

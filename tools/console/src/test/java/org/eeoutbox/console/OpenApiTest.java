@@ -100,6 +100,16 @@ class OpenApiTest extends EmbeddedConsole {
     }
 
     @Test
+    void describesConsumerGaps() {
+        TABLES.miss("mailer", "REPLAY");
+        TABLES.miss("printer", "REPROCESS");
+        Reply reply = VIEWER.get("api/overview");
+
+        assertResponse("/paths/~1overview/get/responses/200", reply);
+        assertThat(reply.json().getJsonArray("consumerGaps")).hasSize(2);
+    }
+
+    @Test
     void describesIncomingChannels() {
         receive(IncomingPageTest.kafka("orders", 3, 4), IncomingPageTest.kafka("refunds", Double.NaN));
         assertResponse("/paths/~1overview/get/responses/200", VIEWER.get("api/overview"));

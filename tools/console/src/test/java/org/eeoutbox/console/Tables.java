@@ -37,7 +37,8 @@ final class Tables {
     }
 
     void reset() {
-        ConsoleRoute.names("event waiting quarantine published blocked audit channel shard inbox consumer subscription")
+        ConsoleRoute.names(
+                        "event waiting quarantine published blocked audit channel shard inbox consumer subscription rollout")
                 .forEach(table -> sql("DELETE FROM outbox_" + table));
         // A version that an earlier test has removed and restored would look like an upgrade.
         sql("UPDATE outbox_schema SET applied_at = NOW() WHERE version > 0");
@@ -99,6 +100,16 @@ final class Tables {
                 .forEach(table -> sql(
                         "UPDATE outbox_" + table + " SET aggregateid = ?",
                         QualifiedId.of(tenant, MARKUP).stored()));
+    }
+
+    /** Records that a consumer has missed events of any type. */
+    void miss(String consumer, String remedy) {
+        sql(
+                "INSERT INTO outbox_rollout (channel, consumer, type, remedy, started_at, seen_at, expected_from, missed_until)"
+                        + " VALUES (?, ?, '*', ?, NOW(), NOW(), NOW(), NOW())",
+                MARKUP,
+                consumer,
+                remedy);
     }
 
     /** Lets the poison event wait instead. */

@@ -49,6 +49,8 @@ final class Tables {
             "inbox_sequence",
             "consumer",
             "subscription",
+            "rollout",
+            "served",
             "node",
             "call");
 

@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
@@ -59,6 +60,10 @@ public final class Replay {
             int copied = operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
             progress.accept(counts.add(rows.size(), copied));
         });
+        operator.run(
+                "close the gaps that the replay has filled",
+                intent.dryRun(),
+                session -> new RolloutTable(session.sql()).replayed(criteria, start));
         return counts.outcome();
     }
 

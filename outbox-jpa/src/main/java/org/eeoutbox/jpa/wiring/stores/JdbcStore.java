@@ -1,10 +1,13 @@
 package org.eeoutbox.jpa.wiring.stores;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.OperatedStore;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
@@ -16,6 +19,7 @@ import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.rollout.UnservedChannels;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
@@ -37,6 +41,7 @@ public class JdbcStore implements OperatedStore {
     private final Lazy<Registration> registration;
     private final Lazy<OutboxStore> outbox;
     private final Lazy<Backlog> backlog;
+    private final Lazy<UnservedChannels> unserved;
     private final Lazy<Housekeeping> housekeeping;
     private final Lazy<Parking> parking;
     private final Lazy<OperationsDatabase> operations;
@@ -65,6 +70,8 @@ public class JdbcStore implements OperatedStore {
                 settings.shards(),
                 (sql, channel) -> history || RuleTable.hasHistory(sql, channel)));
         this.backlog = new Lazy<>(() -> new JdbcBacklog(relay.get(), schema, settings.shards()));
+        this.unserved =
+                new Lazy<>(() -> new UnservedChannels(name, new SqlRunner(relay.get(), schema::context), backlog()));
         this.housekeeping = new Lazy<>(() -> new Retention(relay.get(), schema, registration.get(), System::nanoTime));
         this.parking = new Lazy<>(() -> shared.parking().create(relay.get(), schema, settings.shards()));
         this.operations = new Lazy<>(() -> new OperationsDatabase(relay.get(), schema));
@@ -151,5 +158,10 @@ public class JdbcStore implements OperatedStore {
     @Override
     public boolean isAvailable() {
         return schema.isAvailable();
+    }
+
+    @Override
+    public long checkUnserved(Set<String> served, Duration validity) {
+        return unserved.get().check(served, validity);
     }
 }

@@ -18,17 +18,21 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.jpa.guard.Component;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.rollout.JdbcRollouts;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.ModuleExtension;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -89,6 +93,20 @@ public class StoreBeans {
     @Singleton
     static OperationsDatabase operations(JdbcStore store) {
         return store.operations();
+    }
+
+    @Produces
+    @Singleton
+    static Rollouts rollouts(JdbcStore store, JdbcStores stores, StoreSettings settings) {
+        ConfigReader config = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class)));
+        return new JdbcRollouts(
+                new SqlRunner(store.relaySource(), store.schema()::context),
+                !settings.retention().published().isZero(),
+                stores::hasEverListed,
+                consumer -> {
+                    SettingValue order = config.get(Setting.INBOX_ORDER, consumer);
+                    return order.is("reject") || order.is("reject-late");
+                });
     }
 
     @Produces

@@ -80,6 +80,8 @@ abstract class Deployed {
                 "aggregate",
                 "consumer",
                 "subscription",
+                "rollout",
+                "served",
                 "node",
                 "call",
                 "shard",

@@ -28,7 +28,7 @@ final class Application {
     private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
             + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')";
 
-    private static final String UNIT = """
+    static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="shop">
                 <jta-data-source>%s</jta-data-source>

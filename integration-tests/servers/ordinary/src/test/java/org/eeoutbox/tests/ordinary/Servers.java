@@ -14,7 +14,7 @@ import org.eeoutbox.lab.WildFly;
 
 /** Starts servers that have a data source for each application, and otherwise their defaults. */
 final class Servers {
-    private static final String LIBERTY = """
+    static final String LIBERTY = """
             <server>
               <featureManager>
                 <feature>cdi-4.0</feature>

@@ -1,0 +1,26 @@
+package org.eeoutbox.operations;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A period in which nodes without a consumer have delivered events that it takes, as in the rolling release that added it.
+ *
+ * @param channel a local channel
+ * @param consumer the consumer's name
+ * @param type that of the events; empty if the consumer takes any
+ * @param from since when the consumer should have got the events, by the database's clock
+ * @param until when such a node has last delivered one
+ * @param explanation what has happened and what to do, for people
+ * @param command the line for a POSIX shell that delivers the missed events; empty if none can do that safely
+ */
+@NullMarked
+public record ConsumerGap(
+        String channel,
+        String consumer,
+        Optional<String> type,
+        Instant from,
+        Instant until,
+        String explanation,
+        Optional<String> command) {}

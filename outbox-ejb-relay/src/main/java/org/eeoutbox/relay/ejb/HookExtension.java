@@ -1,0 +1,102 @@
+package org.eeoutbox.relay.ejb;
+
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Destroyed;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
+import jakarta.enterprise.inject.spi.configurator.ObserverMethodConfigurator;
+import java.lang.annotation.Annotation;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Reports when the application's own life-cycle observers run. Weld fires these events for one module at a time, and on Payara a WAR's
+ * libraries are not in the module of its classes: they start first and stop last, whatever their observers' priorities. So each class
+ * with such an observer gets further ones under its own name, which Weld puts into its module. A container service; not for use by
+ * applications. Thread-safe.
+ */
+@NullMarked
+public class HookExtension implements Extension {
+    /** Weld compares priorities by subtraction, so a negative one can overflow and come last. */
+    static final int FIRST = 0;
+
+    private final Set<Class<?>> starting = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> stopping = ConcurrentHashMap.newKeySet();
+    private final StartHooks start = new StartHooks();
+    private volatile Runnable beforeStop = () -> {};
+    private volatile boolean hasNode;
+
+    /** For the container. */
+    public HookExtension() {}
+
+    void collect(@Observes ProcessObserverMethod<?, ?> event) {
+        ObserverMethod<?> observer = event.getObserverMethod();
+        Class<?> type = observer.getBeanClass();
+        hasNode |= type == RunningNode.class;
+        if (event instanceof ProcessSyntheticObserverMethod || !isOfApplication(type)) {
+            return;
+        }
+        Set<Annotation> qualifiers = observer.getObservedQualifiers();
+        if (observer.getObservedType().equals(Startup.class) || qualifiers.contains(Initialized.Literal.APPLICATION)) {
+            starting.add(type);
+        } else if (observer.getObservedType().equals(Shutdown.class)
+                || qualifiers.contains(BeforeDestroyed.Literal.APPLICATION)
+                || qualifiers.contains(Destroyed.Literal.APPLICATION)) {
+            stopping.add(type);
+        }
+    }
+
+    /** The other WARs of an EAR start and stop on their own. */
+    private static boolean isOfApplication(Class<?> type) {
+        return Objects.equals(type.getClassLoader(), HookExtension.class.getClassLoader())
+                && !Extension.class.isAssignableFrom(type)
+                && !MissingStartup.isOwn(type);
+    }
+
+    void addObservers(@Observes AfterBeanDiscovery discovery) {
+        if (!hasNode || !discovery.getClass().getName().startsWith("org.jboss.weld.")) {
+            return;
+        }
+        for (Class<?> type : starting) {
+            start.expect(type);
+            add(discovery, type, Object.class, FIRST, () -> start.begun(type))
+                    .addQualifier(Initialized.Literal.APPLICATION);
+            add(discovery, type, Startup.class, Integer.MAX_VALUE, () -> start.ended(type));
+        }
+        for (Class<?> type : stopping) {
+            add(discovery, type, Shutdown.class, FIRST, () -> beforeStop.run());
+            add(discovery, type, Object.class, FIRST, () -> beforeStop.run())
+                    .addQualifier(BeforeDestroyed.Literal.APPLICATION);
+        }
+    }
+
+    private static ObserverMethodConfigurator<Object> add(
+            AfterBeanDiscovery discovery, Class<?> owner, Class<?> event, int priority, Runnable action) {
+        return discovery
+                .addObserverMethod()
+                .beanClass(owner)
+                .observedType(event)
+                .priority(priority)
+                .notifyWith(context -> action.run());
+    }
+
+    /** Sets what to run once after the observers of the start, which may be now, and before each module's observers of the stop. */
+    public void connect(Runnable afterStart, Runnable stop) {
+        beforeStop = stop;
+        start.whenEnded(afterStart, System.nanoTime());
+    }
+
+    /** To be called regularly. */
+    public void tick() {
+        start.giveUpIfOverdue(System.nanoTime());
+    }
+}

@@ -1,0 +1,131 @@
+package org.eeoutbox.jpa.store.rollout;
+
+import static java.util.Objects.requireNonNull;
+
+import java.lang.System.Logger.Level;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.spi.Backlog;
+
+/**
+ * Finds the channels whose events are overdue because no relay has them, as after a rename. A relay renews its channels' rows in
+ * outbox_served however far behind it is. Older relays and tables have no such rows, so a channel without one counts only if its oldest
+ * event has not moved since the last check. Parked events have their own warning. Thread-safe.
+ */
+public final class UnservedChannels {
+    private static final LogMessage UNSERVED = () -> new LogMessage.Definition(
+            "org.eeoutbox.store",
+            387,
+            Level.WARNING,
+            "The channel '%s' of the store '%s' has %s due for up to %s, and no relay seems to have that channel. If it was renamed,"
+                    + " keep the old name in outbox.channels, with its connector or its consumers, until it is drained. Otherwise start its application.");
+
+    /** As for {@code outboxctl doctor}. */
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+    /** Two readings of one event's due time differ by the time that their statements take. */
+    private static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+    private final String store;
+    private final SqlRunner runner;
+    private final Backlog backlog;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /** Since when each overdue channel's oldest event was due at the last check, by {@link System#nanoTime}. */
+    private volatile Map<String, Long> dueSince = Map.of();
+
+    public UnservedChannels(String store, SqlRunner runner, Backlog backlog) {
+        this.store = store;
+        this.runner = runner;
+        this.backlog = backlog;
+    }
+
+    /** See {@link org.eeoutbox.internal.tenant.Store#checkUnserved}. */
+    public long check(Set<String> served, Duration validity) {
+        try {
+            Map<String, Boolean> valid = renew(served, validity);
+            Set<String> others = new TreeSet<>();
+            others.addAll(
+                    runner.read(sql -> sql.strings("SELECT channel FROM outbox_channel WHERE paused_since IS NULL AND "
+                            + Publisher.RELAY.condition())));
+            others.removeIf(name -> served.contains(name)
+                    || valid.getOrDefault(name, false)
+                    || ParkingChannel.parse(name).isPresent());
+            return count(others, valid.keySet());
+        } catch (SQLException e) {
+            throw new OutboxStoreException("The relay could not check the other channels" + SqlErrors.describe(e), e);
+        }
+    }
+
+    private long count(Set<String> channels, Set<String> withRow) {
+        Map<String, Long> overdue = new HashMap<>();
+        long events = 0;
+        for (Map.Entry<String, Backlog.Standing> each : backlog.read(channels).entrySet()) {
+            String channel = each.getKey();
+            Duration age = each.getValue().oldestAge().orElse(Duration.ZERO);
+            if (age.compareTo(OVERDUE) <= 0) {
+                continue;
+            }
+            long since = System.nanoTime() - TimeUnit.NANOSECONDS.convert(age);
+            overdue.put(channel, since);
+            Long before = dueSince.get(channel);
+            if (withRow.contains(channel) || (before != null && since - before < TOLERANCE.toNanos())) {
+                events += each.getValue().pending();
+                if (logged.add(channel)) {
+                    UNSERVED.log(channel, store, LogText.count(each.getValue().pending(), "event"), age);
+                }
+            }
+        }
+        dueSince = overdue;
+        logged.retainAll(overdue.keySet());
+        return events;
+    }
+
+    /** Returns for each channel with a row whether that was valid; nothing if the tables or the roles are too old. */
+    private Map<String, Boolean> renew(Set<String> served, Duration validity) throws SQLException {
+        try {
+            return runner.commit(
+                    sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION) ? renew(sql, served, validity) : Map.of());
+        } catch (SQLException e) {
+            if (!SqlErrors.isDenied(e)) {
+                throw e;
+            }
+            return Map.of();
+        }
+    }
+
+    private static Map<String, Boolean> renew(Sql sql, Set<String> served, Duration validity) throws SQLException {
+        Instant now = sql.now();
+        Map<String, Boolean> valid = new HashMap<>();
+        sql.forEach(
+                row -> valid.put(
+                        row.getString("channel"), now.isBefore(requireNonNull(sql.instant(row, "valid_until")))),
+                "SELECT channel, valid_until FROM outbox_served");
+        sql.update(Fragment.of("UPDATE outbox_served SET valid_until = ?", now.plus(validity))
+                .where(Fragment.in("channel", served)));
+        for (String channel : new TreeSet<>(served)) {
+            if (!valid.containsKey(channel)) {
+                sql.update(
+                        "INSERT INTO outbox_served (channel, valid_until) VALUES (?, ?)", channel, now.plus(validity));
+            }
+        }
+        return valid;
+    }
+}

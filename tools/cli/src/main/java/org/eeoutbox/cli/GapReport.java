@@ -1,0 +1,38 @@
+package org.eeoutbox.cli;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonValue;
+import java.io.PrintWriter;
+import java.util.List;
+import org.eeoutbox.operations.ConsumerGap;
+import org.jspecify.annotations.NullMarked;
+
+/** What {@code status} says about the events that consumers have missed. */
+@NullMarked
+record GapReport(List<ConsumerGap> gaps) {
+
+    void print(PrintWriter out) {
+        for (ConsumerGap gap : gaps) {
+            out.println(Texts.cell(gap.explanation(), Integer.MAX_VALUE));
+            gap.command().ifPresent(line -> out.println("  " + Texts.cell(line, Integer.MAX_VALUE)));
+        }
+    }
+
+    JsonArrayBuilder json() {
+        JsonArrayBuilder all = Json.createArrayBuilder();
+        for (ConsumerGap gap : gaps) {
+            all.add(Json.createObjectBuilder()
+                    .add("channel", gap.channel())
+                    .add("consumer", gap.consumer())
+                    .add("type", gap.type().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
+                    .add("from", gap.from().toString())
+                    .add("until", gap.until().toString())
+                    .add("explanation", gap.explanation())
+                    .add(
+                            "command",
+                            gap.command().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL)));
+        }
+        return all;
+    }
+}
