@@ -125,6 +125,8 @@ class RoundTripsIT {
         deploy("retry");
 
         deliver(new Placed("a", "catches an error"));
+        // On a busy machine, the call outlasts its claim.
+        eventually(() -> !strings("SELECT reason FROM outbox_waiting").contains("running"));
 
         assertThat(strings("SELECT name FROM effect")).isEmpty();
         assertThat(strings("SELECT error FROM outbox_waiting"))
