@@ -14,6 +14,8 @@ import org.eeoutbox.spi.RelayMode;
  * none, or if it follows from other settings. {@code ConfigurationPageTest} keeps the manual equal to this table.
  */
 public enum Setting {
+    /** Selects a {@code DefaultSet}. */
+    DEFAULTS("outbox.defaults", "1", "1", "2"),
     /** The CloudEvents source of this application's events. */
     SOURCE("outbox.source", "/outbox"),
     /** The channel of an event that names none. */
@@ -33,6 +35,10 @@ public enum Setting {
     /** Whether a messaging key without effect fails the deployment. */
     MESSAGING_STRICT("outbox.messaging.strict", "false"),
 
+    /** Whether a group, queue or subscription may be named after the consumers. */
+    MESSAGING_DERIVED_NAMES("outbox.messaging.derived-names", "true"),
+    /** Whether the test kit parks without being asked to. */
+    TESTING_PARKING("outbox.testing.parking", "false"),
     /** What the start does about the tables. */
     SCHEMA("outbox.schema", "validate"),
     /** The database schema of the tables. */
@@ -234,7 +240,7 @@ public enum Setting {
     }
 
     /**
-     * The default.
+     * The default, unless a {@code DefaultSet} has another.
      *
      * @return empty if there is none
      */

@@ -34,7 +34,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default; empty if there is neither
      */
     public String text() {
-        return reader.text(key).orElse(setting.fallback());
+        return reader.text(key).orElse(defaultText());
     }
 
     /**
@@ -66,7 +66,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      */
     public <E extends Enum<E>> E choice(Class<E> type, String rule) {
         Function<String, E> parser = text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
-        return reader.read(key, parser.apply(setting.fallback()), rule, parser);
+        return reader.read(key, parser.apply(defaultText()), rule, parser);
     }
 
     /**
@@ -102,6 +102,10 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
                 .intValue();
     }
 
+    private String defaultText() {
+        return DefaultSet.defaultOf(setting, reader);
+    }
+
     private static BigDecimal percent(String text) {
         if (text.endsWith("%")) {
             return new BigDecimal(text.substring(0, text.length() - 1).strip());
@@ -124,7 +128,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
         String rule = "a size from " + min + " to " + max + " bytes, such as 65536, 500kB, 1MB or 8MiB";
         return reader.read(
                 key,
-                Quantities.bytes(setting.fallback()),
+                Quantities.bytes(defaultText()),
                 rule,
                 text -> ConfigReader.within(Quantities.bytes(text), min, max));
     }
@@ -155,7 +159,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public Duration durationFrom(Duration first) {
-        return durationFrom(first, Quantities.duration(setting.fallback()));
+        return durationFrom(first, Quantities.duration(defaultText()));
     }
 
     /**

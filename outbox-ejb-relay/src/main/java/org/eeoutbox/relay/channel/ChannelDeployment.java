@@ -17,6 +17,9 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
@@ -182,6 +185,13 @@ public class ChannelDeployment {
         ignoredKeys = new KeyChecks(facts).report(plan, connects);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
+            Notice.of(
+                            ConsumerLog.SUMMARY,
+                            new ConfigReader(facts.config())
+                                    .get(Setting.DEFAULTS)
+                                    .number(),
+                            LogText.count(plan.connections(), "connection"))
+                    .log();
             direct.open(plan, facts.config(), beans);
         }
         wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);

@@ -152,6 +152,7 @@ final class ChannelPlanner {
         for (ConsumerPlan plan : early.consumers()) {
             channels.put(plan.channel(), early.channel(plan.channel()).with(consumers.refine(plan, late.maps())));
         }
+        consumers.checkNames(consumersOf(channels));
         List<Notice> notices = new ArrayList<>(early.notices());
         notices.addAll(consumers.notices(consumersOf(channels), early.relay().isPresent()));
         // Only with Quarkus's messaging does a channel without a 'connector' usually read from a broker.

@@ -68,6 +68,16 @@ record DeploymentPlan(
                 .toList();
     }
 
+    /** How many connections of the default store the relay and the calls can need at once. Spare threads use only what the pool can spare. */
+    int connections() {
+        int workers = relay.map(settings -> settings.relay().workers()).orElse(0);
+        int total = relayed().isEmpty() ? 0 : workers * relayed().size() + 1;
+        for (ConsumerPlan plan : consumers()) {
+            total += plan.connections(workers);
+        }
+        return total;
+    }
+
     /** The enabled incoming channels, by the name of the channel whose consumers they feed. */
     Map<String, IncomingChannel> subscriptions() {
         Map<String, IncomingChannel> found = new TreeMap<>();

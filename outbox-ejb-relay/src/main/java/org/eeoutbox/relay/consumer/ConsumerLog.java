@@ -116,6 +116,14 @@ public enum ConsumerLog implements LogMessage {
             Level.ERROR,
             "The JVM keeps dying while the consumer '%s' (%s) processes event %s of channel '%s', also when that call runs alone. %s."),
     LIKELY_TIMEOUT(394, Level.WARNING, "The consumer '%s' (%s) could not commit event %s of channel '%s'. %s"),
+    SUMMARY(
+            395,
+            Level.INFO,
+            "Using outbox.defaults=%s. Allow %s in the pool for the relay and the consumers, besides the application's own."),
+    PARKS_WITHOUT_RELAY(
+            396,
+            Level.WARNING,
+            "Channel '%s' parks failed events, but this node has no relay to retry them. Set 'outbox.consumer.%1$s.on-failure' to 'park' if another node with these consumers has one, and otherwise to 'retry'."),
     STORE_HELD(
             351,
             Level.WARNING,

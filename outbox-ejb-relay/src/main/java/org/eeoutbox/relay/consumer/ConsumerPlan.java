@@ -47,6 +47,16 @@ public record ConsumerPlan(
         return channels;
     }
 
+    /** How many connections its calls can need at once. A diverted consumer's calls run beside those of the channel. */
+    public int connections(int localConcurrency) {
+        int concurrency = settings.concurrency().orElse(source == Source.LOCAL ? localConcurrency : 1);
+        int consumers = (int) methods.keySet().stream()
+                .map(ConsumerMethod::consumerName)
+                .distinct()
+                .count();
+        return settings.diverts(consumers) ? concurrency * (1 + consumers) : concurrency;
+    }
+
     /** The incoming channel, unless it is disabled. */
     public Optional<IncomingChannel> subscription() {
         return incoming.filter(each -> each.properties().isEnabled());

@@ -189,7 +189,11 @@ public final class ConsumerPlanner {
     }
 
     private OnFailure generalOnFailure() {
-        return ConsumerSettings.onFailure(values, Setting.ALL_CHANNELS).orElse(OnFailure.RETRY);
+        SettingValue general = values.get(Setting.CONSUMER_ON_FAILURE, Setting.ALL_CHANNELS);
+        // An external reader would publish the parked events.
+        return general.isSet() || RelayMode.of(config) != RelayMode.EXTERNAL
+                ? ConsumerSettings.onFailure(general)
+                : OnFailure.RETRY;
     }
 
     /** Parking would put a view's nodes into one group, so that each saw only a part of the topic. */
@@ -290,6 +294,11 @@ public final class ConsumerPlanner {
         return Optional.of(reader.incoming(channel)).filter(each -> facts.usesInbox(channel) && hasConnector(each));
     }
 
+    /** Throws if one of the refined plans reads under a derived name, and the application has ruled that out. */
+    public void checkNames(List<ConsumerPlan> plans) {
+        new DerivedNames(facts, config).check(plans);
+    }
+
     /** What the log is to say of the refined plans. */
     public List<Notice> notices(List<ConsumerPlan> plans, boolean relaying) {
         List<Notice> notices = new ArrayList<>();
@@ -303,6 +312,13 @@ public final class ConsumerPlanner {
             plan.subscription().stream()
                     .flatMap(incoming -> incoming.warnings().stream())
                     .forEach(text -> notices.add(Notice.of(ConsumerLog.CONNECTOR_WARNING, plan.channel(), text)));
+            if (!relaying
+                    && plan.settings().parks()
+                    && plan.subscription().isPresent()
+                    && !ConsumerSettings.value(values, Setting.CONSUMER_ON_FAILURE, plan.channel())
+                            .isSet()) {
+                notices.add(Notice.of(ConsumerLog.PARKS_WITHOUT_RELAY, plan.channel()));
+            }
             if (plan.settings().onFailure() == OnFailure.RETRY
                     && generalOnFailure() == OnFailure.PARK
                     && ConsumerSettings.onFailure(values, plan.channel()).isEmpty()) {
@@ -321,27 +337,8 @@ public final class ConsumerPlanner {
                         .map(group -> ", in the group '" + group + "'")
                         .orElse("");
         notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
-        boolean afterClass = facts.groupName(channel).isEmpty();
-        if (isDerived(source, "group.id")) {
-            ConsumerLog advice = afterClass ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
-            notices.add(Notice.of(advice, channel, source.prefix(), facts.group(channel)));
-        }
-        ConsumerLog pin = afterClass ? ConsumerLog.DERIVED_QUEUE : ConsumerLog.UNPINNED_QUEUE;
-        if (isDerived(source, "queue.name")) {
-            notices.add(Notice.of(pin, "queue", channel, source.prefix() + "queue.name", facts.group(channel)));
-        }
-        if (isDerived(source, "subscription") && Declarations.isTopic(source)) {
-            notices.add(
-                    Notice.of(pin, "subscription", channel, source.prefix() + "subscription", facts.group(channel)));
-        }
+        notices.addAll(new DerivedNames(facts, config).advice(channel, source));
         return notices;
-    }
-
-    private boolean isDerived(ChannelProperties source, String attribute) {
-        return source.defaults().containsKey(attribute)
-                && new ChannelProperties(config, source.prefix(), Map.of(), source.inherited())
-                        .value(attribute)
-                        .isEmpty();
     }
 
     private static boolean hasConnector(ChannelProperties channel) {

@@ -76,16 +76,17 @@ public record ConsumerSettings(
         return general.isSet() && !own.isSet() ? general : own;
     }
 
-    /** Reads one key, without a fallback. {@code quarantine} is the older spelling of {@code park}. */
+    /** Reads one key, without a fallback. */
     static Optional<OnFailure> onFailure(ConfigReader config, String channel) {
         SettingValue value = config.get(Setting.CONSUMER_ON_FAILURE, channel);
-        if (!value.isSet()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                value.is("quarantine")
-                        ? OnFailure.PARK
-                        : value.choice(OnFailure.class, "'retry', 'park', 'nack' or 'skip'"));
+        return value.isSet() ? Optional.of(onFailure(value)) : Optional.empty();
+    }
+
+    /** The value or its default. {@code quarantine} is the older spelling of {@code park}. */
+    static OnFailure onFailure(SettingValue value) {
+        return value.is("quarantine")
+                ? OnFailure.PARK
+                : value.choice(OnFailure.class, "'retry', 'park', 'nack' or 'skip'");
     }
 
     static String key(String channel, String attribute) {
@@ -110,6 +111,11 @@ public record ConsumerSettings(
     /** How many events a broker's channel processes at once. */
     public int eventsAtOnce() {
         return concurrency.orElse(1) * batchSize;
+    }
+
+    /** Whether one of so many consumers is diverted when it is slow. Without spare threads, it would block the others even then. */
+    public boolean diverts(int consumers) {
+        return parks() && consumers > 1 && spareThreads > 0;
     }
 
     /** Whether a consumer's failed events are parked in its database. */

@@ -24,7 +24,8 @@ public record IsolationSettings(Optional<Duration> parkSlowerThan, boolean circu
         if (limit.isSet()) {
             slowerThan = limit.is("off") ? Optional.empty() : Optional.of(limit.duration());
         }
-        return new IsolationSettings(slowerThan, breaker.isSet() ? breaker.flag() : fallback.circuitBreaker());
+        boolean decides = breaker.isSet() || scope.equals(Setting.ALL_CHANNELS);
+        return new IsolationSettings(slowerThan, decides ? breaker.flag() : fallback.circuitBreaker());
     }
 
     /** For a channel that does not park. The general keys apply only to those that do, so they are not checked. */

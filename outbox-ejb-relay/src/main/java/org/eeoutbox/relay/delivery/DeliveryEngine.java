@@ -136,11 +136,10 @@ public final class DeliveryEngine {
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
 
-    /** Without spare threads, a slow consumer would block the others even if it were diverted. */
     private static CallLimits limitsOf(ConsumerChannel channel, Defaults defaults) {
         ConsumerSettings settings = channel.settings();
         int concurrency = settings.concurrency().orElse(channel.isLocal() ? defaults.localConcurrency() : 1);
-        boolean diverts = settings.parks() && channel.consumers().size() > 1 && settings.spareThreads() > 0;
+        boolean diverts = settings.diverts(channel.consumers().size());
         return new CallLimits(concurrency, settings.spareThreads(), settings.slowAfter(), settings.parks(), diverts);
     }
 

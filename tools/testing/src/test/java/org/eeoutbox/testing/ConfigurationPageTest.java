@@ -44,6 +44,8 @@ class ConfigurationPageTest {
     private static final Set<String> READ_ELSEWHERE = Set.of(
             "outbox.relay",
             "outbox.messaging.strict",
+            "outbox.messaging.derived-names",
+            "outbox.testing.parking",
             "outbox.payload.strict",
             "outbox.payload.encrypt-siblings",
             "outbox.inbox.redelivery-horizon",

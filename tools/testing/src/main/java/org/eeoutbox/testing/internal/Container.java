@@ -39,6 +39,8 @@ public final class Container implements AutoCloseable {
             "create",
             RelayMode.KEY,
             "polling",
+            "outbox.messaging.derived-names",
+            "true",
             "outbox.shards",
             "1",
             "outbox.retention",

@@ -42,10 +42,11 @@ final class Consumers {
     private boolean parks;
     private long sequence;
 
-    Consumers(ConsumerRegistry registry, Supplier<Parking> parking) {
+    Consumers(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
+        this.parks = parks;
         this.registry = registry;
         this.parking = parking;
-        this.delivery = new ManualDelivery(registry, parking, false);
+        this.delivery = new ManualDelivery(registry, parking, parks);
     }
 
     Set<String> channels() {

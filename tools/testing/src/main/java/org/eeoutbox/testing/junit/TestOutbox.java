@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
@@ -41,7 +43,12 @@ public final class TestOutbox {
         stored = new StoredEvents(
                 container.dataSource(), beans.select(Schema.class).get());
         codec = new EventCodec(beans, registry, ConfigProvider.getConfig());
-        consumers = new Consumers(registry, beans.select(Parking.class)::get);
+        consumers = new Consumers(
+                registry,
+                beans.select(Parking.class)::get,
+                new ConfigReader(ConfigProvider.getConfig())
+                        .get(Setting.TESTING_PARKING)
+                        .flag());
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
         tenant = new TenantView(registry.tenancy(), Optional.empty());
@@ -166,7 +173,7 @@ public final class TestOutbox {
     /**
      * From now on, parks a consumer's failed events on the channels that have {@code on-failure=park}, as a server
      * does. Such a failure no longer throws, and the aggregate's later events are parked behind it. Each later {@link #relay}
-     * gives a copy one attempt, and throws if that fails.
+     * gives a copy one attempt, and throws if that fails. With {@code outbox.defaults=2}, the kit does this from the start.
      *
      * @throws IllegalStateException if no channel has that setting
      */

@@ -12,7 +12,7 @@ public final class BrokerInput {
 
     public BrokerInput(Instance<Object> beans) {
         consumers = new Consumers(
-                beans.select(ChannelExtension.class).get().registry(beans), beans.select(Parking.class)::get);
+                beans.select(ChannelExtension.class).get().registry(beans), beans.select(Parking.class)::get, false);
         consumers.enableParking();
     }
 

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -79,6 +80,10 @@ class DerivedNamesTest {
                 .startsWith("WARNING")
                 .contains(line);
 
+        settings.put("outbox.defaults", "2");
+        assertThatThrownBy(() -> plan(settings, Billing.class))
+                .hasMessageContaining("\n" + line.strip() + "billing.orders\n");
+
         settings.put(IN + attribute, "billing.orders");
 
         assertThat(advice(settings, Billing.class, Audit.class)).isEmpty();
@@ -94,7 +99,7 @@ class DerivedNamesTest {
 
     @Test
     void aJmsQueueHasNoSubscriptionToPin() {
-        assertThat(advice(Map.of(IN + "connector", "outbox-jms"), Billing.class))
+        assertThat(advice(Map.of(IN + "connector", "outbox-jms", "outbox.defaults", "2"), Billing.class))
                 .isEmpty();
     }
 

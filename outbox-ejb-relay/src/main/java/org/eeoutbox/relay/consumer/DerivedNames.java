@@ -1,0 +1,67 @@
+package org.eeoutbox.relay.consumer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.relay.Notice;
+
+/** Finds the Kafka groups, RabbitMQ queues and JMS subscriptions that are named after their consumers, and so change with them. */
+record DerivedNames(ConsumerFacts facts, Config config) {
+
+    private static final String GROUP = "group.id";
+    private static final String QUEUE = "queue.name";
+    private static final String SUBSCRIPTION = "subscription";
+
+    /** The advice to pin a channel's name, if that is derived. */
+    List<Notice> advice(String channel, ChannelProperties source) {
+        boolean afterClass = facts.groupName(channel).isEmpty();
+        List<Notice> notices = new ArrayList<>();
+        for (String attribute : derivedAttributes(source)) {
+            if (attribute.equals(GROUP)) {
+                ConsumerLog message = afterClass ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
+                notices.add(Notice.of(message, channel, source.prefix(), facts.group(channel)));
+            } else {
+                ConsumerLog message = afterClass ? ConsumerLog.DERIVED_QUEUE : ConsumerLog.UNPINNED_QUEUE;
+                String kind = attribute.equals(QUEUE) ? "queue" : SUBSCRIPTION;
+                notices.add(Notice.of(message, kind, channel, source.prefix() + attribute, facts.group(channel)));
+            }
+        }
+        return notices;
+    }
+
+    /** Throws with the lines for all channels at once, unless derived names are allowed. */
+    void check(List<ConsumerPlan> plans) {
+        if (new ConfigReader(config).get(Setting.MESSAGING_DERIVED_NAMES).flag()) {
+            return;
+        }
+        List<String> lines = new ArrayList<>();
+        for (ConsumerPlan plan : plans) {
+            plan.subscription()
+                    .map(IncomingChannel::properties)
+                    .ifPresent(source -> derivedAttributes(source)
+                            .forEach(attribute ->
+                                    lines.add(source.prefix() + attribute + "=" + facts.group(plan.channel()))));
+        }
+        if (!lines.isEmpty()) {
+            throw new OutboxConfigurationException(
+                    "Each consumer group, queue and subscription needs a fixed name, since one that is derived from the consumers"
+                            + " changes with them. Add this to the configuration, which keeps the name that these consumers have had so far:\n"
+                            + String.join("\n", lines) + "\n");
+        }
+    }
+
+    private List<String> derivedAttributes(ChannelProperties source) {
+        ChannelProperties written = new ChannelProperties(config, source.prefix(), Map.of(), source.inherited());
+        return Stream.of(GROUP, QUEUE, SUBSCRIPTION)
+                .filter(each -> source.defaults().containsKey(each)
+                        && written.value(each).isEmpty())
+                .filter(each -> !each.equals(SUBSCRIPTION) || Declarations.isTopic(source))
+                .toList();
+    }
+}

@@ -1,0 +1,33 @@
+package org.eeoutbox.testing.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.inject.Inject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@OutboxTest(beans = Shop.class, config = "outbox.defaults=2")
+@Tag("smoke")
+class KitDefaultsTest {
+
+    @Inject
+    Shop.Orders orders;
+
+    @Inject
+    Shop.Billing billing;
+
+    @Test
+    void itParksAsTheServerDoes(TestOutbox outbox) {
+        billing.failures().put("tea", new IllegalStateException("No price"));
+        orders.place("ann", "tea");
+        orders.place("bob", "jam");
+
+        outbox.relay();
+        assertThat(outbox.parked()).hasSize(1);
+        assertThat(billing.billed()).containsExactly("jam");
+
+        billing.failures().clear();
+        outbox.relay();
+        assertThat(billing.billed()).containsExactly("jam", "tea");
+    }
+}
