@@ -30,8 +30,8 @@ final class Chart {
                     Drain.RATE,
                     contender -> Growth.row(contender, LARGE)),
             new Panel("Short drain that fits in the buffers", RATE, "drain", Drain.RATE),
-            new Panel("Sustained rate with writers", "events/s, higher is better", "overload", Overload.SUSTAINED),
-            new Panel("Latency at 200 events/s", "p50 in ms, lower is better", "latency200", Latency.MEDIAN));
+            new Panel("Latency at 200 events/s", "p50 in ms, lower is better", "latency200", Latency.MEDIAN),
+            new Panel("Latency at 1,000 events/s", "p50 in ms, lower is better", "latency1000", Latency.MEDIAN));
 
     private static final String GREY = "#9aa4af";
     private static final List<Series> SERIES = List.of(

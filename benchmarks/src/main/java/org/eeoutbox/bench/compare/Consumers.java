@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +101,7 @@ final class Consumers implements Callable<Integer> {
         return Target.variants(selected()).stream()
                 .filter(Variant::isPeer)
                 .map(variant -> variant == Variant.MODULITH ? MODULITH : NAMASTACK)
+                .distinct()
                 .toList();
     }
 
@@ -122,6 +122,7 @@ final class Consumers implements Callable<Integer> {
                 "outbox.channels",
                 Stream.of(Variant.values())
                         .filter(Variant::isLocalChannel)
+                        .filter(variant -> baselineWar == null || !variant.isOnlyForNamastack())
                         .map(Variant::channel)
                         .collect(Collectors.joining(",")));
         configuration.putAll(KafkaFeed.channel(lab.kafka(), "serial", 1));
@@ -193,8 +194,10 @@ final class Consumers implements Callable<Integer> {
     private static Map<Variant, MeasuredConsumer> variants(
             PayaraOutbox server, Producer<String, String> producer, Effects effects) {
         Map<Variant, MeasuredConsumer> consumers = new EnumMap<>(Variant.class);
-        for (Variant variant :
-                EnumSet.complementOf(EnumSet.of(Variant.MODULITH, Variant.NAMASTACK, Variant.BASELINE))) {
+        for (Variant variant : Variant.values()) {
+            if (variant.isPeer() || variant == Variant.BASELINE) {
+                continue;
+            }
             Feed feed = variant.readsKafka()
                     ? new KafkaFeed(producer, variant.channel(), server.database())
                     : new LocalFeed(server, effects, variant);
@@ -209,7 +212,7 @@ final class Consumers implements Callable<Integer> {
             if (peer.name().equals(MODULITH)) {
                 consumers.put(Variant.MODULITH, MeasuredConsumer.modulith(peer));
             } else {
-                consumers.put(Variant.NAMASTACK, MeasuredConsumer.namastack(peer));
+                consumers.putAll(NamastackFeed.consumers(peer));
             }
         }
         TargetRun run = new TargetRun(selected(), consumers, backlog());

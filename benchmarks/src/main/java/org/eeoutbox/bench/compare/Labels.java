@@ -8,15 +8,26 @@ import org.jspecify.annotations.NullMarked;
 final class Labels {
 
     private static final Map<String, String> BY_KEY = Map.of(
-            "most, ms", "max, ms",
-            "longest, ms", "max, ms",
-            "greatest heap in use, MB", "peak heap, MB",
-            "deployed within, s", "deployment, s",
-            "latency is back after, s", "recovery, s",
-            "slowest 1 %, ratio to none", "p99 vs no backlog",
-            "transactions/s, ratio to none", "transactions/s vs no backlog",
-            "throughput, ratio to by hand", "throughput vs baseline",
-            "throughput in overload, ratio to before", "overload throughput vs sustained");
+            "most, ms",
+            "max, ms",
+            "longest, ms",
+            "max, ms",
+            "greatest heap in use, MB",
+            "peak heap, MB",
+            "deployed within, s",
+            "deployment, s",
+            "latency is back after, s",
+            "recovery, s",
+            "slowest 1 %, ratio to none",
+            "p99 vs no backlog",
+            "transactions/s, ratio to none",
+            "transactions/s vs no backlog",
+            "throughput, ratio to by hand",
+            "throughput vs baseline",
+            "throughput in overload, ratio to before",
+            "overload throughput vs steady",
+            "sustained, events/s",
+            "highest steady rate, events/s");
 
     private Labels() {}
 

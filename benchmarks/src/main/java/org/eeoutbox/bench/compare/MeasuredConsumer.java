@@ -29,16 +29,9 @@ record MeasuredConsumer(String name, Contender process, Feed feed, Effects effec
     }
 
     static MeasuredConsumer modulith(Contender peer) throws SQLException {
-        return peer(Variant.MODULITH, peer, "SELECT count(*) FROM event_publication WHERE completion_date IS NULL");
-    }
-
-    static MeasuredConsumer namastack(Contender peer) throws SQLException {
-        return peer(Variant.NAMASTACK, peer, "SELECT count(*) FROM outbox_record WHERE completed_at IS NULL");
-    }
-
-    private static MeasuredConsumer peer(Variant variant, Contender peer, String incomplete) throws SQLException {
+        String incomplete = "SELECT count(*) FROM event_publication WHERE completion_date IS NULL";
         Effects effects = new Effects(peer.database());
-        return new MeasuredConsumer(variant.row(), peer, Feed.peer(peer, effects, incomplete), effects);
+        return new MeasuredConsumer(Variant.MODULITH.row(), peer, Feed.peer(peer, effects, incomplete), effects);
     }
 
     /** Drains backlogs until the time is up, and at least one. */

@@ -55,13 +55,16 @@ final class Report {
         },
         {"sustained_per_s", "highest sustained rate"},
         {"sustained_vs_debezium", "highest sustained rate vs Debezium, both written to from the server"},
-        {"overload_throughput", "throughput at 1.2 times that rate vs sustained"},
+        {"overload_throughput", "throughput at 1.2 times the highest steady rate vs that rate"},
         {"overload_back_s", "seconds until latency recovers from overload"},
     };
 
     /** Always there, in this order; null when a run has not measured them. */
     static final List<String> HEADLINE =
             Stream.of(MEANINGS).map(meaning -> meaning[0]).toList();
+
+    /** Each rate is one search, with no paired round. The JSON keeps these keys, and the summary omits them. */
+    private static final List<String> UNPAIRED = List.of("sustained_per_s", "sustained_vs_debezium");
 
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final Map<String, Table> tables = new LinkedHashMap<>();
@@ -150,7 +153,7 @@ final class Report {
 
     /** The ratios that matter, as far as they were measured. */
     String summary() {
-        return summary(HEADLINE);
+        return summary(HEADLINE.stream().filter(key -> !UNPAIRED.contains(key)).toList());
     }
 
     private String summary(List<String> keys) {

@@ -260,7 +260,7 @@ final class Run {
     }
 
     private void overload() throws Exception {
-        Table table = report.table("overload", "Sustained rate and overload", CONTENDER);
+        Table table = report.table("overload", "Highest steady rate and overload", CONTENDER);
         Overload overload = new Overload(traffic, plan.stress());
         traffic.warmUp(steady());
         for (Map.Entry<Writing, Topic> entry : steady().entrySet()) {

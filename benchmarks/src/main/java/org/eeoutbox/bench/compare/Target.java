@@ -2,6 +2,7 @@ package org.eeoutbox.bench.compare;
 
 import static org.eeoutbox.bench.compare.Variant.BASELINE;
 import static org.eeoutbox.bench.compare.Variant.BATCHED;
+import static org.eeoutbox.bench.compare.Variant.DEFAULT_CONCURRENCY;
 import static org.eeoutbox.bench.compare.Variant.FAILING;
 import static org.eeoutbox.bench.compare.Variant.FAILING_BATCHED;
 import static org.eeoutbox.bench.compare.Variant.KAFKA;
@@ -9,7 +10,9 @@ import static org.eeoutbox.bench.compare.Variant.KAFKA_BATCHED;
 import static org.eeoutbox.bench.compare.Variant.LOCAL;
 import static org.eeoutbox.bench.compare.Variant.MODULITH;
 import static org.eeoutbox.bench.compare.Variant.NAMASTACK;
+import static org.eeoutbox.bench.compare.Variant.NAMASTACK_WITH_INBOX;
 import static org.eeoutbox.bench.compare.Variant.QUARANTINING;
+import static org.eeoutbox.bench.compare.Variant.WITHOUT_INBOX;
 
 import java.math.BigDecimal;
 import java.util.Collections;
@@ -50,12 +53,22 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
     private static final List<Target> ALL = List.of(
             new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
             new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
-            new Target("local delivery / namastack-outbox", LOCAL, NAMASTACK, 1, List.of("namastack")),
+            namastack("an inbox on both sides", LOCAL, NAMASTACK_WITH_INBOX),
+            namastack("an inbox on neither side", WITHOUT_INBOX, NAMASTACK),
+            namastack("an inbox in EE Outbox only", LOCAL, NAMASTACK),
+            namastack(
+                    "an inbox on both sides, EE Outbox at its default concurrency",
+                    DEFAULT_CONCURRENCY,
+                    NAMASTACK_WITH_INBOX),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
             new Target("`on-failure=park` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),
             new Target("`batch-size=50` / 1, with 1% failing", FAILING_BATCHED, FAILING, 1, List.of("failures")),
             new Target("p50 from commit to effect, `batch-size=50` / 1", BATCHED, LOCAL, 1.1, List.of(LATENCY)));
+
+    private static Target namastack(String work, Variant own, Variant peer) {
+        return new Target("local delivery / namastack-outbox, " + work, own, peer, 1, List.of(Consumers.NAMASTACK));
+    }
 
     static List<Target> selectedBy(List<String> tables) {
         return ALL.stream()

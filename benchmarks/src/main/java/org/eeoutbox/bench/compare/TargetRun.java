@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TargetRun {
 
+    /** 150,000 events at the usual backlog size. Payara's compiler is still busy after a third of them. */
+    private static final int WARM_UP_BACKLOGS = 30;
+
     private final List<Target> targets;
     private final Map<Variant, MeasuredConsumer> consumers;
     private final Work work;
@@ -27,24 +30,43 @@ final class TargetRun {
         this.consumers = consumers;
         this.work = work;
         this.rates = new Table(
-                "Consuming %s, on %d threads or from Kafka on %d"
+                "Consuming %s, on %d threads or from Kafka on %d, unless the row says otherwise"
                         .formatted(work, Variant.LOCAL_THREADS, Variant.KAFKA_THREADS),
                 "consumer");
     }
 
-    /** Gives each JVM this time. The variants of EE Outbox share most of their code, so they take turns, also with the baseline. */
+    /**
+     * Gives each JVM this time. Where namastack-outbox takes part, it and EE Outbox get the same number of events instead,
+     * which would take Spring Modulith too long. The variants in one JVM share most of their code, so they take turns.
+     */
     void warmUp(Duration time) throws SQLException, InterruptedException {
         Run.say("Warming up the consumers");
         List<MeasuredConsumer> own = new ArrayList<>();
+        List<MeasuredConsumer> namastack = new ArrayList<>();
         for (Variant variant : Target.variants(targets)) {
-            if (variant.isPeer()) {
-                consumer(variant).warmUp(work, time);
-            } else {
-                own.add(consumer(variant));
+            switch (variant) {
+                case MODULITH -> consumer(variant).warmUp(work, time);
+                case NAMASTACK, NAMASTACK_WITH_INBOX -> namastack.add(consumer(variant));
+                default -> own.add(consumer(variant));
             }
         }
-        int servers = targets.contains(Target.CPU) ? 2 : 1;
-        long deadline = System.nanoTime() + servers * time.toNanos();
+        if (namastack.isEmpty()) {
+            int servers = targets.contains(Target.CPU) ? 2 : 1;
+            warmUpByTime(own, time.multipliedBy(servers));
+        } else {
+            warmUpByEvents(namastack);
+            warmUpByEvents(own);
+        }
+    }
+
+    private void warmUpByEvents(List<MeasuredConsumer> inOneJvm) throws SQLException, InterruptedException {
+        for (int backlog = 0; backlog < WARM_UP_BACKLOGS; backlog++) {
+            inOneJvm.get(backlog % inOneJvm.size()).warmUp(work, Duration.ZERO);
+        }
+    }
+
+    private void warmUpByTime(List<MeasuredConsumer> own, Duration time) throws SQLException, InterruptedException {
+        long deadline = System.nanoTime() + time.toNanos();
         do {
             for (MeasuredConsumer each : own) {
                 each.warmUp(work, Duration.ZERO);

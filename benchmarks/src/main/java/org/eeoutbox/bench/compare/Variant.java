@@ -13,7 +13,10 @@ import org.jspecify.annotations.NullMarked;
 enum Variant {
     // In the order of measurement, so that what is compared is close in time.
     MODULITH("Spring Modulith", ""),
+    WITHOUT_INBOX("local, without the inbox", "without-inbox"),
     NAMASTACK("namastack-outbox", ""),
+    DEFAULT_CONCURRENCY("local, default concurrency", "default-concurrency"),
+    NAMASTACK_WITH_INBOX("namastack-outbox with an inbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
     BASELINE("the baseline, local", "outbox"),
     QUARANTINING("local, `on-failure=park`", "quarantining"),
@@ -47,7 +50,12 @@ enum Variant {
 
     /** Whether it is another outbox, in a JVM of its own. */
     boolean isPeer() {
-        return this == MODULITH || this == NAMASTACK;
+        return this == MODULITH || this == NAMASTACK || this == NAMASTACK_WITH_INBOX;
+    }
+
+    /** The application of a baseline may have no consumer for such a channel. */
+    boolean isOnlyForNamastack() {
+        return this == WITHOUT_INBOX || this == DEFAULT_CONCURRENCY;
     }
 
     boolean readsKafka() {
@@ -68,7 +76,7 @@ enum Variant {
         String prefix = "outbox.consumer." + channel + ".";
         if (readsKafka()) {
             configuration.putAll(KafkaFeed.channel(broker, channel, KAFKA_THREADS, "outbox-kafka"));
-        } else if (isLocalChannel()) {
+        } else if (isLocalChannel() && this != DEFAULT_CONCURRENCY) {
             configuration.put(prefix + "concurrency", Integer.toString(LOCAL_THREADS));
         }
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {

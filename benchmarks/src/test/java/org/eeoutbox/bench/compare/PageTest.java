@@ -51,6 +51,17 @@ class PageTest {
     }
 
     @Test
+    void theUnpairedSteadyRateIsInTheJsonButNotInTheSummary() {
+        Report report = new Report();
+        report.headline("sustained_per_s", 3_000);
+        report.headline("sustained_vs_debezium", 1.5);
+
+        assertThat(report.summary()).doesNotContain("sustained");
+        assertThat(report.json().getJsonObject("headline").getInt("sustained_per_s"))
+                .isEqualTo(3_000);
+    }
+
+    @Test
     void aMarkerSelectsColumnsByTheirJsonKeys() {
         Report report = new Report();
         Table table = report.table("latency", "Latency", "contender");

@@ -16,6 +16,17 @@ class TargetTest {
     }
 
     @Test
+    void namastackIsComparedWithEqualAndWithUnequalWork() {
+        assertThat(Target.selectedBy(List.of("namastack")))
+                .map(target -> List.of(target.subject(), target.baseline()))
+                .containsExactly(
+                        List.of(Variant.LOCAL, Variant.NAMASTACK_WITH_INBOX),
+                        List.of(Variant.WITHOUT_INBOX, Variant.NAMASTACK),
+                        List.of(Variant.LOCAL, Variant.NAMASTACK),
+                        List.of(Variant.DEFAULT_CONCURRENCY, Variant.NAMASTACK_WITH_INBOX));
+    }
+
+    @Test
     void batchesAreComparedWithModulithIfBothAreMeasured() {
         assertThat(Target.selectedBy(List.of("local", "batches")))
                 .anyMatch(target -> target.subject() == Variant.BATCHED && target.baseline() == Variant.MODULITH);

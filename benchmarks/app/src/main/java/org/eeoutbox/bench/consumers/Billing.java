@@ -3,6 +3,7 @@ package org.eeoutbox.bench.consumers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
@@ -22,6 +23,20 @@ public class Billing {
     @Incoming("outbox")
     @Idempotent("local")
     public void local(OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Local delivery without deduplication. */
+    @Incoming("without-inbox")
+    @Transactional
+    public void withoutInbox(@ConsumedEvent(type = TYPE) OrderPlaced event) {
+        bill(event);
+    }
+
+    /** Local delivery on a channel that sets no concurrency. */
+    @Incoming("default-concurrency")
+    @Idempotent("default-concurrency")
+    public void defaultConcurrency(@ConsumedEvent(type = TYPE) OrderPlaced event) {
         bill(event);
     }
 
