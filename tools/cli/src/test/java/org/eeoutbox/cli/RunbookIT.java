@@ -254,9 +254,6 @@ class RunbookIT {
         shop.drain();
 
         assertThat(shop.published()).containsExactly(waiting, failed);
-        next("outbox.consumer.orders.on-failure=park");
-        next("outbox.consumer.orders.timeout=");
-        next("outbox.consumer.orders@billing.circuit-breaker=true");
         statusShowsNothingUnpublished();
     }
 

@@ -14,17 +14,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class BrokerGuidesTest {
     private static final String STRICT = "outbox.messaging.strict=true\n";
     private static final String CONCURRENT = "outbox.consumer.orders.concurrency=8\n";
-    private static final String BROKER = "A connector logs this, and needs its broker.";
+    private static final String GROUP = "mp.messaging.incoming.orders.group.id=billing.orders\n";
     private static final String SERVER = "A server's own setting.";
 
     @RegisterExtension
     static final Guide KAFKA = new Guide("brokers/kafka.md")
-            .notRun("OUTBOX-211", BROKER)
             .notRun("<logging ", "KafkaLogIT starts Open Liberty with it.")
             .notRun("kafka.level", SERVER)
             .notRun("/subsystem=logging", SERVER)
-            .notRun("OUTBOX-520", BROKER)
-            .notRun("OUTBOX-521", BROKER)
             .notRun("kafka-clients-3.9.2", "WildFlyKafkaClientIT runs it.");
 
     @RegisterExtension
@@ -34,7 +31,7 @@ class BrokerGuidesTest {
     static final Guide JMS = new Guide("brokers/jms.md");
 
     @RegisterExtension
-    static final Guide RABBIT = new Guide("brokers/rabbitmq.md").notRun("OUTBOX-513", BROKER);
+    static final Guide RABBIT = new Guide("brokers/rabbitmq.md");
 
     @RegisterExtension
     static final Guide AMQP = new Guide("brokers/amqp.md");
@@ -42,19 +39,15 @@ class BrokerGuidesTest {
     @Test
     void kafka() throws Exception {
         assertPublishes(KAFKA.properties("outgoing.orders.connector") + KAFKA.properties("topic"));
-        assertConsumes(KAFKA.properties("incoming.orders.connector")
-                + KAFKA.properties("group.id")
-                + KAFKA.properties("failure-strategy"));
+        assertConsumes(KAFKA.properties("incoming.orders.connector") + KAFKA.properties("failure-strategy"));
     }
 
     @Test
     void theStartLogsTheLineThatPinsTheGroup() throws Exception {
-        String log = KAFKA.block("text", "OUTBOX-364");
-
         try (Application billing = kafkaConsumer().deploy()) {
-            billing.assertPrinted(log);
+            billing.assertPrinted("INFO OUTBOX-364 … This line pins it: " + GROUP);
         }
-        assertThat(log).endsWith(KAFKA.properties("group.id"));
+        assertThat(KAFKA.properties("group.id")).endsWith(GROUP);
     }
 
     @Test
@@ -67,10 +60,7 @@ class BrokerGuidesTest {
         try (Application derived = kafkaConsumer().java(audit).deploy()) {
             derived.assertPrinted("INFO OUTBOX-320 … in the group 'audit.orders'.");
         }
-        try (Application pinned = kafkaConsumer()
-                .java(audit)
-                .properties(KAFKA.properties("group.id"))
-                .deploy()) {
+        try (Application pinned = kafkaConsumer().java(audit).properties(GROUP).deploy()) {
             pinned.assertPrinted("INFO OUTBOX-320 … in the group 'billing.orders'.");
         }
     }
@@ -79,7 +69,8 @@ class BrokerGuidesTest {
         return new Project()
                 .without("Orders")
                 .java("public record OrderPlaced(UUID orderId, BigDecimal total) {}")
-                .properties(STRICT + KAFKA.properties("incoming.orders.connector"));
+                .properties(
+                        STRICT + KAFKA.properties("incoming.orders.connector").replace(GROUP, ""));
     }
 
     @Test

@@ -10,31 +10,44 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Holds the table of combinations in docs/brokers.md against the channel plan. */
+/** docs/brokers.md says that everything combines, and lists the exceptions. This compares them with the channel plan. */
 class CombinationsPageTest {
 
     private static final Map<String, String> PACKAGINGS =
             Map.of("WAR", "bare", "WAR with Reactive Messaging", "war", "EAR", "ear");
 
+    private static final List<String> SERVERS_CONNECTORS =
+            List.of("`smallrye-kafka`", "`liberty-kafka`", "`smallrye-amqp`");
+    private static final String DESERIALIZING = "`smallrye-kafka` with your own `value.deserializer`";
+    private static final String PARKING = "`on-failure=park`";
+
     @Test
-    void eachCellSaysWhatThePlanDecides() throws IOException {
-        List<List<String>> table = Files.readAllLines(Path.of("../../../docs/brokers.md")).stream()
-                .dropWhile(line -> !line.startsWith("| events come from "))
-                .takeWhile(line -> line.startsWith("|"))
-                .filter(line -> !line.startsWith("|-"))
-                .map(line -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
-                .toList();
-        List<String> columns = table.get(0);
-        List<List<String>> rows = table.subList(1, table.size());
+    void onlyTheListedExceptionsFailTheDeployment() throws IOException {
+        List<String> sources = new ArrayList<>(List.of(
+                "a local channel",
+                "the application's own channel on `outbox-kafka`",
+                "the application's own channel on `outbox-rabbitmq`",
+                "`outbox-kafka`",
+                "`outbox-jms`",
+                "`outbox-rabbitmq`",
+                DESERIALIZING));
+        sources.addAll(SERVERS_CONNECTORS);
+        List<String> setups = new ArrayList<>(PACKAGINGS.keySet());
+        setups.addAll(List.of(PARKING, "`batch-size=50`", "`concurrency=8`", "`timeout=1min`"));
 
-        List<List<String>> planned = new ArrayList<>();
-        for (List<String> row : rows) {
-            List<String> cells = new ArrayList<>(List.of(row.get(0)));
-            columns.stream().skip(1).forEach(column -> cells.add(works(row.get(0), column) ? "yes" : "no"));
-            planned.add(cells);
+        for (String source : sources) {
+            for (String setup : setups) {
+                boolean lacksMessaging =
+                        setup.equals("WAR") && SERVERS_CONNECTORS.stream().anyMatch(source::startsWith);
+                boolean cannotPark = setup.equals(PARKING) && source.equals(DESERIALIZING);
+                assertThat(works(source, setup)).as("%s, %s", source, setup).isEqualTo(!lacksMessaging && !cannotPark);
+            }
         }
-
-        assertThat(rows).isNotEmpty().containsExactlyElementsOf(planned);
+        assertThat(Files.readString(Path.of("../../../docs/brokers.md")))
+                .contains(
+                        "| " + String.join(", ", SERVERS_CONNECTORS)
+                                + " | a server and application without [Reactive Messaging]",
+                        "| parking | " + DESERIALIZING + " |");
     }
 
     private static boolean works(String row, String column) {
