@@ -149,6 +149,11 @@ public class Capture implements Outbox {
         }
     }
 
+    /** The messages that the thread's transaction has fired so far. */
+    public static List<OutboxMessage> firedIn(TransactionSynchronizationRegistry registry) {
+        return registry.getResource(KEY) instanceof TransactionCapture capture ? capture.messages() : List.of();
+    }
+
     /** One event that was fired. */
     void fire(Object event, EventType type) {
         try {

@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.spi.CapturedEvents;
@@ -109,6 +110,14 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         } finally {
             busy = false;
         }
+    }
+
+    List<OutboxMessage> messages() {
+        return events.stream()
+                .map(event -> event.message().toBuilder()
+                        .channel(event.shard().channel())
+                        .build())
+                .toList();
     }
 
     boolean hasUnwritten() {

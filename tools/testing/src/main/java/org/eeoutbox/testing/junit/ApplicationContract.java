@@ -1,5 +1,6 @@
 package org.eeoutbox.testing.junit;
 
+import org.eeoutbox.relay.delivery.manual.EventCodec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;

@@ -1,5 +1,6 @@
 package org.eeoutbox.testing.junit;
 
+import org.eeoutbox.relay.delivery.manual.EventCodec;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
@@ -27,7 +28,7 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.eeoutbox.testing.internal.ManualDelivery;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */
@@ -77,18 +78,9 @@ final class Consumers {
 
     /** Like a broker, keeps the event for redelivery even if a consumer fails. */
     void fromBroker(String channel, Envelope sent) {
-        Envelope event = withKey(sent);
+        Envelope event = EventCodec.withKey(sent);
         delivered.put(event.metadata().id(), new Delivered(channel, event));
         receive(channel, event);
-    }
-
-    /** The key that the outbox gives a Kafka record. */
-    private static Envelope withKey(Envelope event) {
-        EventMetadata metadata = event.metadata();
-        Map<String, String> key = metadata.attribute("partitionkey")
-                .map(id -> Map.of(BrokerRecord.KEY, id))
-                .orElse(Map.of());
-        return new Envelope(new RecordMetadata(metadata.attributes(), metadata.headers(), key), event.payload());
     }
 
     /** Takes a local event or a parked copy. Returns the nack, after which the retry is up to the relay. */

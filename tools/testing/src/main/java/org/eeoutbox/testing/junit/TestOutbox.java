@@ -1,5 +1,7 @@
 package org.eeoutbox.testing.junit;
 
+import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
+import org.eeoutbox.relay.delivery.manual.EventCodec;
 import jakarta.enterprise.inject.Instance;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +44,7 @@ public final class TestOutbox {
         transactions = beans.select(Demarcation.class).get();
         stored = new StoredEvents(
                 container.dataSource(), beans.select(Schema.class).get());
-        codec = new EventCodec(beans, registry, ConfigProvider.getConfig());
+        codec = new EventCodec(beans, registry, ConfigProvider.getConfig(), JsonbPayloadSerializer::new);
         consumers = new Consumers(
                 registry,
                 beans.select(Parking.class)::get,

@@ -37,7 +37,7 @@ import org.eeoutbox.spi.OutboxStore.RowFault;
 import org.eeoutbox.spi.Upcaster;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
-import org.eeoutbox.testing.internal.ManualDelivery;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.eeoutbox.testing.internal.PackagePrivateConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

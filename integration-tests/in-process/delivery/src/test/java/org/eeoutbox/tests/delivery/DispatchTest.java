@@ -27,7 +27,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
-import org.eeoutbox.testing.internal.ManualDelivery;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,4 +1,4 @@
-package org.eeoutbox.testing.internal;
+package org.eeoutbox.relay.delivery.manual;
 
 import static java.util.Objects.requireNonNull;
 

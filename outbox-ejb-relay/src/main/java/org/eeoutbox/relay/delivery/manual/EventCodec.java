@@ -1,4 +1,4 @@
-package org.eeoutbox.testing.junit;
+package org.eeoutbox.relay.delivery.manual;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -6,17 +6,21 @@ import jakarta.enterprise.inject.Instance;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.tenant.TenantNames;
-import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.TenantScope;
@@ -25,10 +29,15 @@ import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadSerializer;
 
 /** Converts between a test's event objects and messages, with the application's serializer, deserializer and keys. */
-record EventCodec(Instance<Object> beans, ConsumerRegistry registry, Config config) {
+public record EventCodec(
+        Instance<Object> beans,
+        ConsumerRegistry registry,
+        Config config,
+        Supplier<PayloadSerializer> defaultSerializer) {
     private static final String SOURCE = "/outbox-test";
 
-    <T> List<T> decode(List<OutboxMessage> messages, Class<T> type) {
+    /** Decrypts and deserializes the messages of one class, apart from tombstones. */
+    public <T> List<T> decode(List<OutboxMessage> messages, Class<T> type) {
         EventSelector selector = selector(type);
         List<T> events = new ArrayList<>();
         for (OutboxMessage message : messages) {
@@ -49,7 +58,8 @@ record EventCodec(Instance<Object> beans, ConsumerRegistry registry, Config conf
                 .orElse(TenantScope.NONE);
     }
 
-    OutboxMessage encode(String channel, Object event) {
+    /** Serializes an event as another service would. */
+    public OutboxMessage encode(String channel, Object event) {
         PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(EventCodec.class));
         Class<?> eventClass = event.getClass();
         // A consumer's generated class carries no event type, so the consuming method provides it.
@@ -68,29 +78,40 @@ record EventCodec(Instance<Object> beans, ConsumerRegistry registry, Config conf
     }
 
     /** As capture chooses it, but without encryption. */
-    PayloadSerializer serializer(String channel, Class<?> eventClass) {
+    public PayloadSerializer serializer(String channel, Class<?> eventClass) {
         Optional<PayloadFormat> format =
                 PayloadFormats.load(ApplicationLoader.of(EventCodec.class)).forWriting(eventClass, channel, config);
         if (format.isPresent()) {
             return format.get();
         }
         Instance<PayloadSerializer> custom = beans.select(PayloadSerializer.class);
-        return custom.isUnsatisfied() ? new JsonbPayloadSerializer() : custom.get();
+        return custom.isUnsatisfied() ? defaultSerializer.get() : custom.get();
     }
 
-    static OutboxMessage.Builder foreign(String channel, String type) {
+    /** Begins another service's message. */
+    public static OutboxMessage.Builder foreign(String channel, String type) {
         return OutboxMessage.about("test", "test").channel(channel).type(type);
     }
 
     /** With a new id and no sequence. */
-    static Envelope envelope(OutboxMessage message) {
+    public static Envelope envelope(OutboxMessage message) {
         return envelope(message, OptionalLong.empty());
     }
 
-    static Envelope envelope(OutboxMessage message, OptionalLong sequence) {
+    /** With a new id. */
+    public static Envelope envelope(OutboxMessage message, OptionalLong sequence) {
         return Envelope.of(
                 new OutboxEvent(UUID.randomUUID(), message, sequence, OptionalLong.empty(), Instant.now(), 0, 1),
                 SOURCE);
+    }
+
+    /** Adds the key that the outbox gives a Kafka record. */
+    public static Envelope withKey(Envelope event) {
+        EventMetadata metadata = event.metadata();
+        Map<String, String> key = metadata.attribute("partitionkey")
+                .map(id -> Map.of(BrokerRecord.KEY, id))
+                .orElse(Map.of());
+        return new Envelope(new RecordMetadata(metadata.attributes(), metadata.headers(), key), event.payload());
     }
 
     private EventSelector selector(Class<?> type) {
