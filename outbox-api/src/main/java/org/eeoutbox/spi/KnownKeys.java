@@ -44,6 +44,7 @@ public final class KnownKeys {
         for (String key : keys.names()) {
             if (key.startsWith(PREFIX)
                     && !key.startsWith(MappedEvent.PREFIX)
+                    && !isListEntry(key, keys)
                     && !isKnown(keys.hasVariable(key) ? ConfigKey.variableOf(key) : ConfigKey.of(key))) {
                 String meant = GENERAL_KEYS.stream()
                         .filter(general -> Spelling.isTypoOf(key, general))
@@ -88,6 +89,12 @@ public final class KnownKeys {
      */
     public static String variable(String key) {
         return ConfigKey.variableOf(key).text();
+    }
+
+    /** YAML gives a list under its key, with commas, and each entry again under an index. */
+    private static boolean isListEntry(String key, ConfigKeys keys) {
+        String list = key.replaceFirst("\\[\\d+]$", "");
+        return !list.equals(key) && keys.names().contains(list);
     }
 
     private static boolean isKnown(ConfigKey key) {

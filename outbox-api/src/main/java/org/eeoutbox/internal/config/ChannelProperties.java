@@ -76,6 +76,7 @@ public record ChannelProperties(
                         attribute.equals(CONNECTOR) ? knownConnector(value).orElse(value) : value)
                 .or(() -> Optional.ofNullable(inherited.get(attribute)))
                 .or(() -> attribute.equals(CONNECTOR) ? Optional.empty() : configured(sharedPrefixes(), attribute))
+                .or(() -> SharedKafkaLogin.value(this, attribute))
                 .or(() -> Optional.ofNullable(defaults.get(attribute)));
     }
 
@@ -183,6 +184,7 @@ public record ChannelProperties(
         Set<String> names = new TreeSet<>(defaults.keySet());
         names.addAll(inherited.keySet());
         names.addAll(overrides.keySet());
+        names.addAll(SharedKafkaLogin.of(this).keySet());
         names.add(CONNECTOR);
         List<String> prefixes = prefixes().toList();
         for (String listed : new ConfigKeys(config).names()) {
@@ -201,7 +203,7 @@ public record ChannelProperties(
         return attributes;
     }
 
-    private Stream<String> prefixes() {
+    Stream<String> prefixes() {
         return Stream.concat(ownPrefixes().stream(), sharedPrefixes().stream());
     }
 }

@@ -32,6 +32,8 @@ public enum Setting {
     PAYLOAD_KEYS(AesGcmProtector.KEYS_KEY, ""),
     /** Whether one sensitive subclass of a sealed type has the others encrypted too. */
     PAYLOAD_ENCRYPT_SIBLINGS("outbox.payload.encrypt-siblings", "true"),
+    /** Whether channels that use {@code kafka.bootstrap.servers} take their login and TLS from {@code kafka.*} too. */
+    KAFKA_SHARED_LOGIN("outbox.kafka.shared-login", "false"),
     /** Whether a messaging key without effect fails the deployment. */
     MESSAGING_STRICT("outbox.messaging.strict", "false"),
 

@@ -23,7 +23,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
     /** What a producer and a consumer of one topic have in common. */
     private static final Pattern CONNECTION = Pattern.compile(
             "topic|kafka-configuration|client\\.dns\\.lookup|(bootstrap|security|ssl|sasl|config|wildfly)\\..+"
-                    + "|(apicurio|schema\\.registry|(basic|bearer)\\.auth)\\..+");
+                    + "|tls-configuration-name|(apicurio|schema\\.registry|(basic|bearer)\\.auth)\\..+");
 
     /** For the service loader. */
     public KafkaConsumerBinding() {}

@@ -1,0 +1,84 @@
+package org.eeoutbox.internal.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.HashMap;
+import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NullMarked
+class SharedKafkaLoginTest {
+
+    private static final String CHANNEL = "mp.messaging.outgoing.orders.";
+
+    private final Map<String, String> keys = new HashMap<>(Map.of(
+            "outbox.kafka.shared-login", "true",
+            "kafka.bootstrap.servers", "shared:9093",
+            "kafka.security.protocol", "SASL_SSL",
+            "kafka.ssl.truststore.password", "secret",
+            "kafka.group.id", "of-another-client",
+            "mp.messaging.outgoing.orders.connector", "outbox-kafka"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "kafka.acks=0",
+        "mp.messaging.incoming.news.bootstrap.servers=shared:9093",
+        "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.security.protocol=SSL",
+        "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.connector=outbox-kafka"
+    })
+    void aChannelTakesOnlyTheLoginAndTls(String settings) {
+        assertThat(attributes(settings, Map.of())).isEqualTo(Map.of(
+                "connector", "outbox-kafka",
+                "security.protocol", "SASL_SSL",
+                "sasl.jaas.config", "login",
+                "ssl.truststore.password", "secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "outbox.kafka.shared-login=",
+        "kafka.bootstrap.servers=",
+        "kafka.security.protocol=",
+        CHANNEL + "connector=smallrye-kafka",
+        CHANNEL + "bootstrap.servers=shared:9093",
+        CHANNEL + "security.protocol=PLAINTEXT",
+        CHANNEL + "ssl.truststore.location=own.p12",
+        "mp.messaging.connector.outbox-kafka.bootstrap.servers=shared:9093",
+        "mp.messaging.connector.outbox-kafka.sasl.mechanism=PLAIN",
+        "mp.messaging.connector.smallrye-kafka.bootstrap.servers=other:9093",
+        "mp.messaging.incoming.news.bootstrap.servers=other:9093",
+        "quarkus.kafka-streams.bootstrap-servers=other:9093"
+    })
+    void aChannelThatMayWorkWithoutThemStaysAsItIs(String settings) {
+        assertThat(attributes(settings, Map.of()).values()).doesNotContain("SASL_SSL", "login", "secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bootstrap.servers", "security.protocol"})
+    void soDoesItsLoopbackChannel(String inherited) {
+        assertThat(attributes("kafka.acks=0", Map.of(inherited, "own"))).containsOnlyKeys("connector", inherited);
+    }
+
+    @Test
+    void aNamedTlsConfigurationComesFromQuarkussRegistry() {
+        assertThat(attributes("kafka.tls-configuration-name=broker", Map.of())).containsEntry("tls-configuration-name", "broker").containsKey("ssl.engine.factory.class");
+    }
+
+    private Map<String, String> attributes(String settings, Map<String, String> inherited) {
+        for (String setting : settings.split(" ", -1)) {
+            String[] pair = setting.split("=", 2);
+            keys.put(pair[0], pair[1]);
+        }
+        Config config = new SmallRyeConfigBuilder()
+                .withSources(new PropertiesConfigSource(keys, "test", 100), new EnvConfigSource(Map.of("KAFKA_SASL_JAAS_CONFIG", "login"), 300))
+                .build();
+        return new ChannelProperties(config, CHANNEL, Map.of(), inherited).attributes();
+    }
+}
