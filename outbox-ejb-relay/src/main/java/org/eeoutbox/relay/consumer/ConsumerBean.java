@@ -23,6 +23,7 @@ import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.tenant.AfterBeginException;
@@ -203,7 +204,7 @@ record ConsumerBean(
             if (single) {
                 outcome.timeout().ifPresent(support::extendTransactions);
             }
-            Object result = delivery.call(() -> callTarget(support, instance, arguments));
+            Object result = delivery.call(() -> LazyResults.run(callTarget(support, instance, arguments)));
             if (single && support.resetTransaction()) {
                 outcome.fail(new OutboxTransactionRequiredException("The consumer " + consumer.name()
                         + " has left a transaction open, which was rolled back. Commit it before returning, or use"

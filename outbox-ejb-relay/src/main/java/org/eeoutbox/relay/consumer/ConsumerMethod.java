@@ -22,6 +22,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.LazyResults;
 
 /**
  * An {@code @Incoming} method of a bean class, and what its signature says.
@@ -198,7 +199,9 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         if (signature().isOutgoing()) {
             return Optional.of("is @Outgoing. Fire an @Outboxed event instead");
         }
-        if (method.getReturnType() != void.class && !CompletionStage.class.isAssignableFrom(method.getReturnType())) {
+        if (method.getReturnType() != void.class
+                && !CompletionStage.class.isAssignableFrom(method.getReturnType())
+                && !LazyResults.isReturnedBy(method)) {
             return Optional.of(
                     "returns " + method.getReturnType().getSimpleName() + ". Return void or a CompletionStage");
         }

@@ -20,6 +20,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
@@ -163,12 +164,14 @@ public class IdempotentInterceptor {
             outcome.leaveInbox(e);
             throw e;
         }
-        return delivery.method().getReturnType() == void.class ? null : CompletableFuture.completedFuture(null);
+        return delivery.method().getReturnType() == void.class
+                ? null
+                : LazyResults.asReturnedBy(delivery.method(), CompletableFuture.completedFuture(null));
     }
 
     /** Calls the method in the inbox's transaction, and returns once its work is done and may commit. */
     private void proceed(InvocationContext call, CallOutcome outcome) throws Exception {
-        Object result = call.proceed();
+        Object result = LazyResults.run(call.proceed());
         boolean propagated = result != null && propagation.isResolvable();
         try {
             outcome.requireCommittable(result, propagated);

@@ -131,7 +131,11 @@ final class IdempotentMethod {
         throw problem(
                 method,
                 "has no parameter that provides the event's id. Add one: EventMetadata, a Message, a Kafka ConsumerRecord, the"
-                        + " metadata of the connector, or the id itself as a String or UUID marked with @EventId");
+                        + " metadata of the connector, or the id itself as a String or UUID marked with @EventId"
+                        + (signature.channels().isEmpty()
+                                ? ""
+                                : ". In a test, do not call the method, but inject TestOutbox and call receive(\""
+                                        + signature.channels().get(0) + "\", event)"));
     }
 
     private static boolean isEventId(ConsumerSignature signature, int parameter) {

@@ -6,10 +6,12 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.TransactionWatched;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +52,11 @@ public class TransactionWatch implements Serializable {
             hook.prepare(); // An interceptor of the application may have begun the transaction.
             AbortPolicy policy =
                     outcome.abortPolicy().orElse(null); // A batch has no policy, and the inbox proves its commit.
-            Object result = policy == null ? call.proceed() : calls.call(call.getMethod(), policy, call::proceed);
+            Callable<@Nullable Object> work = () -> LazyResults.run(call.proceed());
+            Object result = policy == null ? work.call() : calls.call(call.getMethod(), policy, work);
             failed = result instanceof CompletionStage<?> stage
                     && stage.toCompletableFuture().isCompletedExceptionally();
-            return result;
+            return LazyResults.asReturnedBy(call.getMethod(), result);
         } catch (Error e) {
             failed = true; // Payara would commit.
             throw e;

@@ -1,0 +1,32 @@
+package org.eeoutbox.internal.consumer;
+
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.NullMarked;
+
+/** A host's type of result that does nothing until it has a subscriber, such as Mutiny's {@code Uni}. A service; thread-safe. */
+@NullMarked
+public interface LazyResultType {
+
+    /**
+     * Identifies the type.
+     *
+     * @return what a consumer declares as its return type
+     */
+    Class<?> type();
+
+    /**
+     * Subscribes, and waits for the end. An interrupt cancels the subscription.
+     *
+     * @param result of this type
+     * @return a stage that has completed or failed
+     */
+    CompletionStage<?> run(Object result);
+
+    /**
+     * Converts a stage.
+     *
+     * @param stage any
+     * @return a result of this type that ends as the stage does
+     */
+    Object of(CompletionStage<?> stage);
+}
