@@ -7,6 +7,7 @@ import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxRoleRequiredException;
+import org.eeoutbox.internal.host.HostLogin;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +28,15 @@ final class RoleCheck {
 
     private static String require(Instance<Object> beans, List<String> roles) {
         String need = "Operations on the outbox need the role '" + String.join("' or '", roles) + "'";
+        Instance<HostLogin> host = beans.select(HostLogin.class);
+        if (host.isResolvable()) {
+            return host.get()
+                    .callerInAnyRole(roles)
+                    .or(() -> suppliedCaller(beans, roles))
+                    .or(() -> webCaller(beans, roles))
+                    .orElseThrow(() -> new OutboxRoleRequiredException(
+                            need + ". " + host.get().advice()));
+        }
         try {
             return ContainerCaller.inAnyRole(beans, roles)
                     .or(() -> webCaller(beans, roles))
@@ -37,6 +47,15 @@ final class RoleCheck {
                             need + ", but Jakarta Security is unavailable."
                                     + " Enable it; on Open Liberty, add the feature appSecurity-5.0.",
                             e));
+        }
+    }
+
+    /** On a host without Jakarta Security, the application may supply a {@code SecurityContext} itself. */
+    private static Optional<String> suppliedCaller(Instance<Object> beans, List<String> roles) {
+        try {
+            return ContainerCaller.inAnyRole(beans, roles);
+        } catch (LinkageError | UnsatisfiedResolutionException absent) {
+            return Optional.empty();
         }
     }
 

@@ -9,6 +9,7 @@ import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.processor.ObserverTransformer;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.IsTest;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.FeatureBuildItem;
@@ -23,6 +24,9 @@ import org.eeoutbox.jpa.inbox.tenant.TenantHookInterceptor;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.WarResources;
 import org.eeoutbox.jpa.wiring.stores.StoreBeans;
+import org.eeoutbox.quarkus.TestOutbox;
+import org.eeoutbox.quarkus.internal.IdentityLogin;
+import org.eeoutbox.quarkus.internal.MissingLogin;
 import org.eeoutbox.quarkus.internal.OutboxOnly;
 import org.eeoutbox.quarkus.internal.QuarkusCapture;
 import org.eeoutbox.quarkus.internal.QuarkusDiscovery;
@@ -68,7 +72,13 @@ public class BeanSteps {
         if (capabilities.isPresent(Capability.SMALLRYE_HEALTH)) {
             beans.addBeanClass(QuarkusHealth.class.getName());
         }
+        beans.addBeanClass(capabilities.isPresent(Capability.SECURITY) ? IdentityLogin.class : MissingLogin.class);
         return beans.setUnremovable().build();
+    }
+
+    @BuildStep(onlyIf = IsTest.class)
+    AdditionalBeanBuildItem testOutbox() {
+        return AdditionalBeanBuildItem.unremovableOf(TestOutbox.class);
     }
 
     @BuildStep

@@ -9,6 +9,7 @@ import io.quarkus.deployment.pkg.NativeConfig;
 import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
 import io.quarkus.maven.dependency.ResolvedDependency;
 import java.util.Map;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.quarkus.internal.Unsupported;
 
 /** Fails the build of an application that has what this host does not support. */
@@ -16,9 +17,7 @@ public class SupportSteps {
 
     /** By artifact id. */
     private static final Map<String, String> MODULES = Map.of(
-            "outbox-console", "the console",
             "outbox-jms", "JMS",
-            "outbox-rabbitmq", "RabbitMQ",
             "outbox-ra-relay", "the CDC resource adapter",
             "outbox-smallrye", "the servers' copy of Reactive Messaging",
             "outbox-starter", "the servers' starters",
@@ -37,6 +36,10 @@ public class SupportSteps {
         }
         if (capabilities.isPresent(Capability.HIBERNATE_REACTIVE)) {
             throw Unsupported.feature("Hibernate Reactive", "Use Hibernate ORM, whose transactions are JTA's.");
+        }
+        if (ConsoleSteps.hasConsole(application) && capabilities.isMissing(Capability.SERVLET)) {
+            throw new OutboxConfigurationException(
+                    "The outbox's console is a servlet. Add the dependency io.quarkus:quarkus-undertow.");
         }
         for (ResolvedDependency each : application.getApplicationModel().getRuntimeDependencies()) {
             String feature = MODULES.get(each.getArtifactId());

@@ -1,0 +1,5 @@
+/** What the tests of a Quarkus application use. */
+@NullMarked
+package org.eeoutbox.quarkus;
+
+import org.jspecify.annotations.NullMarked;
