@@ -16,7 +16,7 @@
     <automatic.module.name>org.eeoutbox.tests.quarkus</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>QuarkusLocalIT</it.smoke>
+    <it.smoke>QuarkusLocalIT,QuarkusServiceIT,QuarkusPageIT,QuarkusRabbitIT#eachEffect*</it.smoke>
     <!-- The oldest that Quarkus's plugin accepts. -->
     <quarkus.maven.version>3.9.12</quarkus.maven.version>
   </properties>
@@ -40,6 +40,18 @@
     <dependency>
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-rabbitmq</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-jackson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-jms</artifactId>
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
@@ -70,6 +82,12 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <version>4.53.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.eclipse.parsson</groupId>
@@ -160,4 +178,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>smoke</id>
+      <properties>
+        <!-- Failsafe's includes cannot name methods. -->
+        <it.test>${it.smoke}</it.test>
+      </properties>
+    </profile>
+  </profiles>
 </project>

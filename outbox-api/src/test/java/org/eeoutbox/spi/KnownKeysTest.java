@@ -39,9 +39,13 @@ class KnownKeysTest {
 
     @Test
     void theEntriesOfAYamlListCountAsTheirKey() {
-        assertThat(KnownKeys.strangers(config(Map.of("outbox.channels", "a,b", "outbox.channels[0]", "a", "outbox.channels[1]", "b")))).isEmpty();
-        assertThat(KnownKeys.strangers(config(Map.of("outbox.chanels", "a", "outbox.chanels[0]", "a")))).hasSize(1);
-        assertThat(KnownKeys.strangers(config(Map.of("outbox.channels[0]", "a")))).hasSize(1);
+        assertThat(KnownKeys.strangers(
+                        config(Map.of("outbox.channels", "a,b", "outbox.channels[0]", "a", "outbox.channels[1]", "b"))))
+                .isEmpty();
+        assertThat(KnownKeys.strangers(config(Map.of("outbox.chanels", "a", "outbox.chanels[0]", "a"))))
+                .hasSize(1);
+        assertThat(KnownKeys.strangers(config(Map.of("outbox.channels[0]", "a"))))
+                .hasSize(1);
     }
 
     @Test

@@ -27,35 +27,38 @@ class SharedKafkaLoginTest {
             "mp.messaging.outgoing.orders.connector", "outbox-kafka"));
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "kafka.acks=0",
-        "mp.messaging.incoming.news.bootstrap.servers=shared:9093",
-        "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.security.protocol=SSL",
-        "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.connector=outbox-kafka"
-    })
+    @ValueSource(
+            strings = {
+                "kafka.acks=0",
+                "mp.messaging.incoming.news.bootstrap.servers=shared:9093",
+                "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.security.protocol=SSL",
+                "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.connector=outbox-kafka"
+            })
     void aChannelTakesOnlyTheLoginAndTls(String settings) {
-        assertThat(attributes(settings, Map.of())).isEqualTo(Map.of(
-                "connector", "outbox-kafka",
-                "security.protocol", "SASL_SSL",
-                "sasl.jaas.config", "login",
-                "ssl.truststore.password", "secret"));
+        assertThat(attributes(settings, Map.of()))
+                .isEqualTo(Map.of(
+                        "connector", "outbox-kafka",
+                        "security.protocol", "SASL_SSL",
+                        "sasl.jaas.config", "login",
+                        "ssl.truststore.password", "secret"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "outbox.kafka.shared-login=",
-        "kafka.bootstrap.servers=",
-        "kafka.security.protocol=",
-        CHANNEL + "connector=smallrye-kafka",
-        CHANNEL + "bootstrap.servers=shared:9093",
-        CHANNEL + "security.protocol=PLAINTEXT",
-        CHANNEL + "ssl.truststore.location=own.p12",
-        "mp.messaging.connector.outbox-kafka.bootstrap.servers=shared:9093",
-        "mp.messaging.connector.outbox-kafka.sasl.mechanism=PLAIN",
-        "mp.messaging.connector.smallrye-kafka.bootstrap.servers=other:9093",
-        "mp.messaging.incoming.news.bootstrap.servers=other:9093",
-        "quarkus.kafka-streams.bootstrap-servers=other:9093"
-    })
+    @ValueSource(
+            strings = {
+                "outbox.kafka.shared-login=",
+                "kafka.bootstrap.servers=",
+                "kafka.security.protocol=",
+                CHANNEL + "connector=smallrye-kafka",
+                CHANNEL + "bootstrap.servers=shared:9093",
+                CHANNEL + "security.protocol=PLAINTEXT",
+                CHANNEL + "ssl.truststore.location=own.p12",
+                "mp.messaging.connector.outbox-kafka.bootstrap.servers=shared:9093",
+                "mp.messaging.connector.outbox-kafka.sasl.mechanism=PLAIN",
+                "mp.messaging.connector.smallrye-kafka.bootstrap.servers=other:9093",
+                "mp.messaging.incoming.news.bootstrap.servers=other:9093",
+                "quarkus.kafka-streams.bootstrap-servers=other:9093"
+            })
     void aChannelThatMayWorkWithoutThemStaysAsItIs(String settings) {
         assertThat(attributes(settings, Map.of()).values()).doesNotContain("SASL_SSL", "login", "secret");
     }
@@ -68,7 +71,9 @@ class SharedKafkaLoginTest {
 
     @Test
     void aNamedTlsConfigurationComesFromQuarkussRegistry() {
-        assertThat(attributes("kafka.tls-configuration-name=broker", Map.of())).containsEntry("tls-configuration-name", "broker").containsKey("ssl.engine.factory.class");
+        assertThat(attributes("kafka.tls-configuration-name=broker", Map.of()))
+                .containsEntry("tls-configuration-name", "broker")
+                .containsKey("ssl.engine.factory.class");
     }
 
     private Map<String, String> attributes(String settings, Map<String, String> inherited) {
@@ -77,7 +82,9 @@ class SharedKafkaLoginTest {
             keys.put(pair[0], pair[1]);
         }
         Config config = new SmallRyeConfigBuilder()
-                .withSources(new PropertiesConfigSource(keys, "test", 100), new EnvConfigSource(Map.of("KAFKA_SASL_JAAS_CONFIG", "login"), 300))
+                .withSources(
+                        new PropertiesConfigSource(keys, "test", 100),
+                        new EnvConfigSource(Map.of("KAFKA_SASL_JAAS_CONFIG", "login"), 300))
                 .build();
         return new ChannelProperties(config, CHANNEL, Map.of(), inherited).attributes();
     }

@@ -43,6 +43,7 @@ class ConfigurationPageTest {
     /** Other classes read these, when they need them. */
     private static final Set<String> READ_ELSEWHERE = Set.of(
             "outbox.relay",
+            "outbox.kafka.shared-login",
             "outbox.messaging.strict",
             "outbox.messaging.derived-names",
             "outbox.testing.parking",

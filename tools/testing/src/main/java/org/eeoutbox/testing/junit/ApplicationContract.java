@@ -1,6 +1,5 @@
 package org.eeoutbox.testing.junit;
 
-import org.eeoutbox.relay.delivery.manual.EventCodec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -26,6 +25,7 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.manual.EventCodec;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.MappedEvent;

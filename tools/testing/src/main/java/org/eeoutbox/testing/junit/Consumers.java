@@ -1,6 +1,5 @@
 package org.eeoutbox.testing.junit;
 
-import org.eeoutbox.relay.delivery.manual.EventCodec;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
@@ -16,19 +15,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
+import org.eeoutbox.relay.delivery.manual.EventCodec;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers to the application's consumers, and remembers the deliveries and failures. Used by one thread at a time. */

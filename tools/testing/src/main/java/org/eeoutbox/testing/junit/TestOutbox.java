@@ -1,7 +1,5 @@
 package org.eeoutbox.testing.junit;
 
-import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
-import org.eeoutbox.relay.delivery.manual.EventCodec;
 import jakarta.enterprise.inject.Instance;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +12,13 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
+import org.eeoutbox.relay.delivery.manual.EventCodec;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Demarcation;
 

@@ -26,7 +26,8 @@ final class Application {
     private static final String PACKAGE = Application.class.getPackageName() + ".shop";
 
     private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
-            + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')";
+            + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')"
+            + " + (SELECT count(*) FROM outbox_quarantine WHERE channel LIKE '%1$s@%%')";
 
     static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -133,7 +134,7 @@ final class Application {
         String query =
                 "SELECT id FROM outbox_event WHERE channel = '%1$s' UNION ALL SELECT id FROM outbox_waiting WHERE channel = '%1$s'"
                                 .formatted(channel)
-                        + (behindBroker ? UNPROCESSED.formatted(channel) : "");
+                        + (behindBroker && !channel.contains("@") ? UNPROCESSED.formatted(channel) : "");
         if (!database.rows(query).isEmpty()) {
             await(channel + " of " + name + " drains")
                     .atMost(Duration.ofSeconds(Math.max(
@@ -141,6 +142,11 @@ final class Application {
                     .pollInterval(Duration.ofMillis(200))
                     .until(() -> database.rows(query).isEmpty());
         }
+    }
+
+    /** The condition for a channel's quarantined events. Behind a broker, those are the consumer's parked copies. */
+    String quarantinedOf(Channel channel) {
+        return "channel LIKE '" + channel.id() + (behindBroker ? "@%'" : "'");
     }
 
     List<String> mails(Channel channel) {

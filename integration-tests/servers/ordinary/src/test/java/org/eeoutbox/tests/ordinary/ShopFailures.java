@@ -11,7 +11,7 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** Adds what becomes of a local channel's events that fail or are reprocessed. */
+/** Adds what becomes of events that fail or are reprocessed. */
 abstract class ShopFailures extends ShopEffects {
 
     /** The last of the ten events has the duplicate. MySQL undoes only that statement, and PostgreSQL the transaction. */
@@ -24,25 +24,32 @@ abstract class ShopFailures extends ShopEffects {
         application.awaitDrained(Channel.DUPLICATES);
         Database database = application.database;
         int effects = database.isPostgres() ? 9 : 10;
+        // Parked copies are numbered on their own channel.
+        int sequence = application.behindBroker ? 1 : 10;
         assertThat(database.rows("SELECT event FROM redemption ORDER BY 1")).containsExactly(numbers(effects));
         assertThat(database.rows("SELECT sequence FROM outbox_published WHERE channel = 'duplicates' ORDER BY 1"))
-                .containsExactly(numbers(effects));
-        assertThat(database.rows(
-                        "SELECT sequence, attempts, error FROM outbox_quarantine WHERE channel = 'duplicates'"))
+                .containsExactly(numbers(application.behindBroker ? 10 : effects));
+        assertThat(database.rows("SELECT sequence, attempts, error FROM outbox_quarantine WHERE "
+                        + application.quarantinedOf(Channel.DUPLICATES)))
                 .hasSize(10 - effects)
-                .allSatisfy(row -> assertThat(row).startsWith("10 1 ").contains("ON CONFLICT DO NOTHING"));
+                .allSatisfy(row -> assertThat(row).startsWith(sequence + " 1 ").contains("ON CONFLICT DO NOTHING"));
     }
 
     @Test
     void serializationFailureWithoutTheInbox() {
-        assertRows(Channel.CONFLICTS, "SELECT attempts FROM outbox_quarantine WHERE channel = 'conflicts'", "1");
-        assertMails(Channel.CONFLICTS, "1");
+        assertRows(
+                Channel.CONFLICTS,
+                "SELECT attempts FROM outbox_quarantine WHERE " + singly.quarantinedOf(Channel.CONFLICTS),
+                "1");
+        // Behind a broker, the first call parks the event, and the copy has the one attempt.
+        assertMails(Channel.CONFLICTS, singly.behindBroker ? new String[] {"1", "1"} : new String[] {"1"});
     }
 
     @Test
     void aFailureKeepsTheConsumersFrame() {
         singly.awaitDrained(Channel.CONFLICTS);
-        assertThat(singly.database.rows("SELECT stack_trace FROM outbox_quarantine WHERE channel = 'conflicts'"))
+        assertThat(singly.database.rows(
+                        "SELECT stack_trace FROM outbox_quarantine WHERE " + singly.quarantinedOf(Channel.CONFLICTS)))
                 .singleElement()
                 .asString()
                 .containsPattern("\tat org.eeoutbox.tests.ordinary.shop.Statements.\\w+\\(Statements.java:\\d+\\)");

@@ -1,10 +1,16 @@
 package org.eeoutbox.tests.ordinary;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.eeoutbox.tests.ordinary.QuarkusProject.EXAMPLE;
 import static org.eeoutbox.tests.ordinary.QuarkusShop.eventually;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** examples/quarkus, which has no messaging extension. */
 class QuarkusExampleIT {
 
-    private static final Path EXAMPLE = Path.of("../../../examples/quarkus");
-
     @Test
     void itsQuarkusTestPasses() throws IOException {
-        assertThat(QuarkusProject.copyOf(EXAMPLE).maven("verify")).contains("Tests run: 1, Failures: 0, Errors: 0");
+        assertThat(QuarkusProject.copyOf(EXAMPLE).maven("verify")).contains("Tests run: 3, Failures: 0, Errors: 0");
     }
 
     @Test
@@ -42,11 +46,7 @@ class QuarkusExampleIT {
             assertBilled(dev, "10", "10.00");
             long timers = timers(dev, project);
 
-            project.replace("src/main/java/shop/Invoice.java", "order.total()", "order.total().negate()");
-            eventually().until(() -> {
-                dev.get("orders/invoices");
-                return dev.logText().contains("Live reload total time");
-            });
+            reloadWithNegativeInvoices(dev, project);
 
             assertBilled(dev, "20", "-20.00");
             assertThat(dev.logText())
@@ -59,7 +59,42 @@ class QuarkusExampleIT {
         }
     }
 
-    private static void assertBilled(QuarkusProcess dev, String total, String billed) {
+    @Test
+    void devModeOpensTheConsoleOnlyToLocalhost() throws IOException {
+        QuarkusProject project = QuarkusProject.copyOf(EXAMPLE).remove("quarkus-elytron-security-properties-file");
+        project.write("config/application.properties", """
+                quarkus.http.root-path=/shop
+                quarkus.http.host-validation.require-localhost=false
+                quarkus.http.proxy.proxy-address-forwarding=true
+                """);
+        try (QuarkusProcess dev = QuarkusProcess.inDevMode(project)) {
+            assertThat(dev.get("shop/q/dev-ui/devui-data.js").body()).contains("\"/shop/outbox-console/\"");
+            assertThat(statusOfConsole(dev, "Host: localhost:8080")).contains("200");
+            assertThat(statusOfConsole(dev, "Host: localhost.example")).contains("403");
+            assertThat(statusOfConsole(dev, "Host: localhost\r\nX-Forwarded-For: 192.0.2.1"))
+                    .contains("403");
+        }
+    }
+
+    /** The JDK's client does not let a test set the host. */
+    private static String statusOfConsole(QuarkusProcess dev, String headers) throws IOException {
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), dev.uri().getPort())) {
+            socket.getOutputStream()
+                    .write(("GET /shop/outbox-console/ HTTP/1.1\r\n" + headers + "\r\n\r\n").getBytes(UTF_8));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+        }
+    }
+
+    static void reloadWithNegativeInvoices(QuarkusProcess dev, QuarkusProject project) throws IOException {
+        project.replace("src/main/java/shop/Invoice.java", "order.total()", "order.total().negate()");
+        eventually().until(() -> {
+            dev.get("orders/invoices");
+            return dev.logText().contains("Live reload total time");
+        });
+    }
+
+    static void assertBilled(QuarkusProcess dev, String total, String billed) {
         assertThat(dev.post("orders", "total=" + total).statusCode()).isEqualTo(204);
         eventually()
                 .untilAsserted(
@@ -91,7 +126,7 @@ class QuarkusExampleIT {
     @ParameterizedTest
     @CsvSource({
         "io.quarkus, quarkus-hibernate-reactive, ${quarkus.version}, does not support Hibernate Reactive",
-        "org.eeoutbox, outbox-console, 0.1.0-SNAPSHOT, Remove the dependency org.eeoutbox:outbox-console"
+        "org.eeoutbox, outbox-jms, 0.1.0-SNAPSHOT, Remove the dependency org.eeoutbox:outbox-jms"
     })
     void anUnsupportedDependencyIsRefusedByName(String group, String artifact, String version, String error)
             throws IOException {
@@ -103,6 +138,14 @@ class QuarkusExampleIT {
                         .formatted(group, artifact, version));
 
         assertThatThrownBy(() -> project.maven("package", "-DskipTests")).hasMessageContaining(error);
+    }
+
+    @Test
+    void theConsoleWithoutUndertowNamesTheDependency() {
+        assertThatThrownBy(() -> QuarkusProject.copyOf(EXAMPLE)
+                        .remove("quarkus-undertow")
+                        .maven("package", "-DskipTests"))
+                .hasMessageContaining("Add the dependency io.quarkus:quarkus-undertow");
     }
 
     /** Quarkus finds this before the outbox does. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.KafkaTopic;
+import org.eeoutbox.tests.ordinary.QuarkusProject.Lts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -17,10 +18,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** The events go through outbox-kafka, to the broker that Quarkus's own channel uses. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class QuarkusKafkaIT extends ShopEffects {
+class QuarkusKafkaIT extends ShopFailures {
 
     /** Without parking, a failure would stop its channel. */
-    private static final List<Channel> FAILING = List.of(Channel.DUPLICATES, Channel.CONFLICTS);
+    private static final List<Channel> PARKING = List.of(Channel.DUPLICATES, Channel.CONFLICTS);
 
     private QuarkusShop shop;
 
@@ -31,15 +32,18 @@ class QuarkusKafkaIT extends ShopEffects {
                 .toList();
         singly.behindBroker = true;
         shop = new QuarkusShop(
+                Lts.CURRENT,
                 singly.database,
-                channels.stream().map(name -> "mp.messaging.outgoing." + name + ".connector=outbox-kafka"));
+                Stream.concat(
+                        channels.stream().map(name -> "mp.messaging.outgoing." + name + ".connector=outbox-kafka"),
+                        PARKING.stream().map(channel -> "outbox.consumer." + channel.id() + ".on-failure=park")));
         channels.forEach(name -> shop.kafka.createTopic(name, 2));
         return shop.create();
     }
 
     @Override
     boolean serves(Channel channel) {
-        return !QuarkusShop.NEED_EJB.contains(channel) && !FAILING.contains(channel);
+        return !QuarkusShop.NEED_EJB.contains(channel);
     }
 
     /** The inbox has an event before its observers have run. */

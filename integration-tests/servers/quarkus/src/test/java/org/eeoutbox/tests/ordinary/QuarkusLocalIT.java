@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.tests.ordinary.QuarkusShop.eventually;
 
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.tests.ordinary.QuarkusProject.Lts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -27,9 +29,13 @@ class QuarkusLocalIT extends ShopFailures {
 
     private QuarkusShop shop;
 
+    Lts quarkus() {
+        return Lts.CURRENT;
+    }
+
     @Override
     AppServer startServer(Path directory, List<Application> applications) throws IOException {
-        shop = new QuarkusShop(singly.database, Stream.empty());
+        shop = new QuarkusShop(quarkus(), singly.database, Stream.empty());
         return shop.create();
     }
 
@@ -144,6 +150,35 @@ class QuarkusLocalIT extends ShopFailures {
         assertThat(shop.database.rows("SELECT aggregate, number FROM effect WHERE aggregate LIKE '" + prefix + "%'"))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(ids).map(id -> id + " " + successfulCall).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"succeeds, 1, 1", "fails, 2, 2", "nacks, 2, 1", "marks, 2, 1"})
+    void aReturnedUniIsAwaitedAndTakesEffectOnce(String firstCall, int call, int callWithoutTransaction) {
+        shop.deliver("unis", "uni-" + firstCall);
+
+        assertThat(shop.effects("uni-" + firstCall))
+                .containsExactly(
+                        "both " + call,
+                        "inbox " + call,
+                        "mandatory " + call,
+                        "plain " + callWithoutTransaction,
+                        "transaction " + call);
+    }
+
+    @Test
+    void aTimeoutCancelsAUniAndRollsItBack() {
+        shop.deliver("endless", "endless");
+
+        assertThat(shop.effects("endless")).containsOnly("after-cancel 1");
+    }
+
+    @Test
+    void withoutSecurityTheConsoleIsClosedAndSaysWhy() {
+        HttpResponse<String> response = shop.process().get("singly/outbox-console/api/overview");
+
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(response.body()).contains("Add a security extension");
     }
 
     @Test

@@ -4,10 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -20,6 +23,7 @@ import org.eeoutbox.lab.Ports;
 final class QuarkusProcess implements AppServer {
 
     private final int port = Ports.choose(0);
+    private final HttpClient client = Http.client();
     private final Command command;
 
     private QuarkusProcess(Path directory, IntFunction<List<String>> words) throws IOException {
@@ -70,15 +74,33 @@ final class QuarkusProcess implements AppServer {
         return send(HttpRequest.newBuilder(uri().resolve(path)));
     }
 
+    /** Takes {@code user:password}. */
+    HttpResponse<String> getAs(String login, String path) {
+        return send(as(login, path));
+    }
+
+    HttpResponse<String> postAs(String login, String path, String json) {
+        return send(as(login, path)
+                .header("Content-Type", "application/json")
+                .header("X-Requested-By", "test")
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private HttpRequest.Builder as(String login, String path) {
+        return HttpRequest.newBuilder(uri().resolve(path))
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+    }
+
     HttpResponse<String> post(String path, String form) {
         return send(HttpRequest.newBuilder(uri().resolve(path))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form)));
     }
 
-    private static HttpResponse<String> send(HttpRequest.Builder request) {
-        return Http.client()
-                .sendAsync(request.timeout(Duration.ofMinutes(2)).build(), HttpResponse.BodyHandlers.ofString())
+    private HttpResponse<String> send(HttpRequest.Builder request) {
+        return client.sendAsync(request.timeout(Duration.ofMinutes(2)).build(), HttpResponse.BodyHandlers.ofString())
                 .join();
     }
 

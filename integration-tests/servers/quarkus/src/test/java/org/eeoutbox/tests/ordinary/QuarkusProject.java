@@ -11,20 +11,66 @@ import org.eeoutbox.lab.Command;
 /** A copy of a Maven project, which the Maven that Quarkus needs builds against this build's modules. */
 record QuarkusProject(Path directory) {
 
+    enum Lts {
+        CURRENT,
+        PREVIOUS
+    }
+
+    static final Path EXAMPLE = Path.of("../../../examples/quarkus");
+
+    private static final String PREVIOUS_LTS = "3.27.0";
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
     static QuarkusProject copyOf(Path original) throws IOException {
         QuarkusProject project = new QuarkusProject(Files.createTempDirectory(TARGET, "project"));
         // Otherwise Maven would find the checkout's options.
         Files.createDirectory(project.directory.resolve(".mvn"));
+        return project.with(original);
+    }
+
+    /** Adds the files of a folder. */
+    QuarkusProject with(Path original) throws IOException {
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (!original.relativize(file).startsWith("target")) {
-                    project.write(original.relativize(file).toString(), Files.readString(file));
+                    write(original.relativize(file).toString(), Files.readString(file));
                 }
             }
         }
-        return project;
+        return this;
+    }
+
+    /** Takes the artifact ids of Quarkus's and the outbox's modules. */
+    QuarkusProject add(String... artifacts) throws IOException {
+        for (String artifact : artifacts) {
+            String origin = artifact.startsWith("outbox-")
+                    ? "<groupId>org.eeoutbox</groupId><version>0.1.0-SNAPSHOT</version>"
+                    : "<groupId>io.quarkus</groupId>";
+            String end = "\n  </dependencies>";
+            replace(
+                    "pom.xml",
+                    end,
+                    "<dependency>" + origin + "<artifactId>" + artifact + "</artifactId></dependency>" + end);
+        }
+        return this;
+    }
+
+    QuarkusProject remove(String... artifacts) throws IOException {
+        String dependency =
+                "(?s)<dependency>((?!</dependency>).)*>(" + String.join("|", artifacts) + ")<.*?</dependency>";
+        write("pom.xml", Files.readString(directory.resolve("pom.xml")).replaceAll(dependency, ""));
+        return this;
+    }
+
+    QuarkusProject on(Lts quarkus) throws IOException {
+        if (quarkus == Lts.PREVIOUS) {
+            write(
+                    "pom.xml",
+                    Files.readString(directory.resolve("pom.xml"))
+                            .replaceFirst("(<quarkus.version>)[^<]+", "$1" + PREVIOUS_LTS));
+            replace("pom.xml", ">quarkus-junit<", ">quarkus-junit5<");
+        }
+        return this;
     }
 
     void write(String file, String text) throws IOException {
@@ -48,6 +94,7 @@ record QuarkusProject(Path directory) {
                 System.getProperty("outbox.tests.maven"),
                 "-B",
                 "-ntp",
+                "-Dquarkus.http.test-port=0",
                 "-Dquarkus.analytics.disabled=true",
                 "-Dmaven.repo.local=" + TARGET.resolve("repository"),
                 "-Dmaven.repo.local.tail=" + System.getProperty("outbox.tests.repository")));

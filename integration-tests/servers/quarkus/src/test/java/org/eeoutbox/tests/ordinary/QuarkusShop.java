@@ -12,14 +12,17 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.tests.ordinary.QuarkusProject.Lts;
 
 /** The ordinary application on Quarkus, with the additions in src/test/shop, and the Kafka that Quarkus's own channel needs. */
 final class QuarkusShop implements AutoCloseable {
@@ -33,14 +36,16 @@ final class QuarkusShop implements AutoCloseable {
             Channel.CALLS_SINGLETON);
 
     private static final String PACKAGE = "org/eeoutbox/tests/ordinary/shop";
-    private static QuarkusProject built;
+    private static final Map<Lts, QuarkusProject> BUILT = new EnumMap<>(Lts.class);
 
     final KafkaBroker kafka = KafkaBroker.builder().fast().start();
     final Database database;
     private final List<String> settings = new ArrayList<>();
+    private final Lts quarkus;
     private QuarkusProcess process;
 
-    QuarkusShop(Database database, Stream<String> more) {
+    QuarkusShop(Lts quarkus, Database database, Stream<String> more) {
+        this.quarkus = quarkus;
         this.database = database;
         settings.add("quarkus.datasource.jdbc.url=" + database.url());
         settings.add("quarkus.datasource.username=" + database.server.user());
@@ -54,9 +59,10 @@ final class QuarkusShop implements AutoCloseable {
     }
 
     /** Only the annotations for EJBs and JNDI are replaced. */
-    private static synchronized QuarkusProject project() throws IOException {
-        if (built == null) {
-            QuarkusProject project = QuarkusProject.copyOf(Path.of("src/test/shop"));
+    private static synchronized QuarkusProject project(Lts quarkus) throws IOException {
+        if (!BUILT.containsKey(quarkus)) {
+            QuarkusProject project =
+                    QuarkusProject.copyOf(Path.of("src/test/shop")).on(quarkus);
             try (Stream<Path> files = Files.list(Path.of("../ordinary/src/test/java", PACKAGE))) {
                 for (Path file : files.toList()) {
                     project.write(
@@ -69,9 +75,9 @@ final class QuarkusShop implements AutoCloseable {
                 }
             }
             assertThat(project.maven("package")).doesNotContainPattern("WARN.*(?i:outbox)");
-            built = project;
+            BUILT.put(quarkus, project);
         }
-        return built;
+        return BUILT.get(quarkus);
     }
 
     /** Starts it on the empty database. */
@@ -89,7 +95,8 @@ final class QuarkusShop implements AutoCloseable {
 
     QuarkusProcess startAnother(String... more) throws IOException {
         return QuarkusProcess.start(
-                project(), Stream.concat(settings.stream(), Stream.of(more)).toList());
+                project(quarkus),
+                Stream.concat(settings.stream(), Stream.of(more)).toList());
     }
 
     QuarkusProcess process() {

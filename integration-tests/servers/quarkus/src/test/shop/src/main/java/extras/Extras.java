@@ -62,6 +62,8 @@ public class Extras extends HttpServlet {
             case "/staged" -> fire(id, Threads.Staged::new);
             case "/unawaited" -> fire(id, Threads.Unawaited::new);
             case "/no-inbox" -> fire(id, Threads.NoInbox::new);
+            case "/unis" -> fire(id, Unis.Job::new);
+            case "/endless" -> fire(id, Unis.Endless::new);
             case "/finals" -> fire(id, Finals.Closed::new);
             case "/produce" -> threads.produce(id);
             default -> response.sendError(HttpServletResponse.SC_NOT_FOUND);

@@ -1,5 +1,6 @@
 package extras;
 
+import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -24,7 +25,7 @@ public class News {
     }
 
     @Incoming("news")
-    public void on(Headline headline) {
-        mailbox.send("news", headline.text());
+    public Uni<Void> on(Headline headline) {
+        return Uni.createFrom().voidItem().invoke(() -> mailbox.send("news", headline.text()));
     }
 }

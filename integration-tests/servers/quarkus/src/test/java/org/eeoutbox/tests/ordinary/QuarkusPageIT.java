@@ -1,0 +1,35 @@
+package org.eeoutbox.tests.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class QuarkusPageIT {
+
+    /** The example has no broker. The tests of Kafka and RabbitMQ use those keys. */
+    @Test
+    void theCodeOnThePageIsTheExamples() throws IOException {
+        StringBuilder example = new StringBuilder(Files.readString(QuarkusProject.EXAMPLE.resolve("pom.xml")));
+        try (Stream<Path> files = Files.walk(QuarkusProject.EXAMPLE.resolve("src"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                example.append(Files.readString(file));
+            }
+        }
+        String page = Files.readString(Path.of("../../../docs/quarkus.md"));
+
+        assertThat(Pattern.compile("(?s)```(?:java|xml|properties)(.*?)```")
+                        .matcher(page)
+                        .results()
+                        .map(block -> block.group(1)))
+                .filteredOn(block -> !block.contains("mp.messaging."))
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));
+    }
+}

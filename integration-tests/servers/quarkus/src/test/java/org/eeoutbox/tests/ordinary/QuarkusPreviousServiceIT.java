@@ -1,0 +1,13 @@
+package org.eeoutbox.tests.ordinary;
+
+import org.eeoutbox.tests.ordinary.QuarkusProject.Lts;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+class QuarkusPreviousServiceIT extends QuarkusServiceIT {
+
+    @Override
+    Lts quarkus() {
+        return Lts.PREVIOUS;
+    }
+}
