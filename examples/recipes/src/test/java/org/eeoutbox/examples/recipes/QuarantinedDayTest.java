@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The recurring event with a consumer that fails on one day. */
 @OutboxTest(
         beans = QuarantinedDayTest.Reports.class,
-        config = {"mp.messaging.outgoing.reports.connector=", "outbox.consumer.reports.on-failure=park"})
+        config = {"mp.messaging.outgoing.reports.connector=", "outbox.testing.parking=false"})
 class QuarantinedDayTest {
 
     @ApplicationScoped

@@ -1,7 +1,6 @@
 package org.eeoutbox.examples.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import jakarta.inject.Inject;
@@ -19,7 +18,6 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.PublishedArchive.Published;
-import org.eeoutbox.testing.junit.ConsumerFailedException;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.Test;
@@ -69,7 +67,8 @@ class RecipesTest {
         try {
             webhook.notify("n-1", "42");
 
-            assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
+            outbox.relay();
+            assertThat(outbox.parked()).hasSize(1);
             outbox.relay();
             outbox.redeliver();
 

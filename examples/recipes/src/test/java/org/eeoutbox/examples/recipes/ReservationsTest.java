@@ -39,7 +39,6 @@ class ReservationsTest {
             for (int i = 0; i < 4; i++) {
                 warehouse.respond(503);
             }
-            outbox.enableParking();
             outbox.inTransaction(() -> confirmed.fire(new OrderConfirmed("42")));
             outbox.relay();
             assertThat(outbox.parked()).hasSize(1);

@@ -60,7 +60,6 @@ class ShipmentWebhookTest {
         Rows.change(database, "DROP TABLE webhook_hold");
         Rows.change(database, RecipePagesTest.readme("CREATE TABLE webhook_hold"));
         Logger.getLogger("").addHandler(logging);
-        outbox.enableParking();
     }
 
     @AfterEach

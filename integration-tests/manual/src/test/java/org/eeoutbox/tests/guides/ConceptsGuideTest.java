@@ -43,9 +43,7 @@ class ConceptsGuideTest {
                             public void cancel(UUID id) { em.remove(em.find(Order.class, id.toString())); }
                         }
                         """, PAGE.java("em.persist(order)"))
-                .java(
-                        "@ApplicationScoped public class Billing { @PersistenceContext EntityManager em; %s }",
-                        PAGE.java("Invoice.of(event)"))
+                .java(Tutorial.BILLING, PAGE.java("Invoice.of(event)"))
                 .java(PAGE.java("record OrderCancelled"));
     }
 
@@ -68,13 +66,11 @@ class ConceptsGuideTest {
         String saga = PAGE.java("InvoiceDeclined");
         assertThat(Guide.read("examples/orders/src/main/java/org/eeoutbox/examples/orders/DeclinedOrders.java"))
                 .containsIgnoringWhitespaces(saga);
-        Project project = shop().properties(PAGE.properties("on-failure"))
-                .properties("mp.messaging.incoming.invoices.connector=outbox-kafka")
+        Project project = shop().properties("mp.messaging.incoming.invoices.connector=outbox-kafka")
                 .java("@ConsumedEvent(type = \"invoice.declined\") public record InvoiceDeclined(UUID orderId) {}")
                 .java("@ApplicationScoped public class DeclinedOrders { @Inject Orders orders; %s }", saga);
         try (Application shop = project.deploy()) {
             shop.execute("ALTER TABLE invoice ADD CHECK (total < 10)");
-            shop.outbox().enableParking();
             shop.call("Orders", "place", ORDER, TOTAL);
             shop.outbox().relay();
             assertThat(shop.outbox().parked()).hasSize(1);

@@ -16,7 +16,7 @@ class ConsumingGuideTest {
     static final Guide PAGE = new Guide("consuming.md");
 
     private static Project shop() throws IOException {
-        return new Project().java(PAGE.java("class Billing")).properties(PAGE.properties("on-failure"));
+        return new Project().java(Tutorial.BILLING, PAGE.java("@Idempotent"));
     }
 
     @Test
@@ -30,16 +30,19 @@ class ConsumingGuideTest {
             shop.outbox().redeliver();
 
             shop.assertRows(INVOICES, "10.00");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-320") + PAGE.block("text", "order.paid"));
+            shop.assertPrinted("""
+                    INFO OUTBOX-320 The consumers of channel 'orders' receive their events by local delivery.
+                    """ + PAGE.block("text", "order.paid"));
             OutboxMessage newer = OutboxMessage.about("order", "42")
                     .type("order.placed")
                     .version(2)
                     .channel("orders")
                     .json("{}")
                     .build();
-            assertThrown(
-                    PAGE.block("text", "Upgrade the consumer"),
-                    () -> shop.outbox().receive(newer));
+            shop.outbox().receive(newer);
+            assertThrown("""
+                    org.eeoutbox.OutboxPayloadException: An event of type 'order.placed' has version 2, and the consumer reads version 1. Upgrade the consumer.
+                    """, shop.outbox()::relay);
         }
     }
 
@@ -47,7 +50,6 @@ class ConsumingGuideTest {
     void anotherServiceReadsTheTopicAndUpcastsOlderEvents() throws Exception {
         Project project = shop().without("Orders")
                 .properties(PAGE.properties("bootstrap.servers"))
-                .properties(Guide.quote("brokers/kafka.md", "properties", "group.id"))
                 .java(PAGE.java("class AddCurrency"))
                 .java("""
                         @ConsumedEvent(type = "order.placed", version = 2)

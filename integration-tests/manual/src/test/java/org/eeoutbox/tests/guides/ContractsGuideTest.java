@@ -78,22 +78,22 @@ class ContractsGuideTest {
                 .java(PAGE.java("version = 2"))
                 .java(PAGE.java("class RenameTotal"))
                 .runTests()
-                .assertPrinted(inFolder(PAGE.block("text", "OUTBOX-355")));
+                .assertPrinted(inFolder("""
+                    WARNING OUTBOX-355 The application is compatible with outbox-contract.json, but has additions that the file does not protect yet. To record them, run this test with -DupdateOutboxContract.
+                    """));
     }
 
     @Test
     void aRenamedConsumerFailsTheTestAndCanKeepItsGroup() throws Exception {
         Files.copy(RECORDED, contract());
-        Project project = new Project()
-                .edit("Billing", "\"billing\"", "\"invoicing\"")
-                .properties(Tutorial.KAFKA)
-                .properties(PAGE.properties("group.id"));
+        Project project =
+                new Project().edit("Billing", "\"billing\"", "\"invoicing\"").properties(Tutorial.KAFKA);
         try (Application shop = project.deploy()) {
             Object sample = shop.create("OrderPlaced", ORDER, TOTAL);
 
-            assertThrown(
-                    PAGE.block("text", "'invoicing' is new"),
-                    () -> shop.outbox().assertContract(contract(), sample));
+            assertThrown("""
+                    - The consumer 'billing' of the channel 'orders' is gone, and 'invoicing' is new. Its parked events would never be retried, and under another name the inbox would process redelivered events again. …
+                    """, () -> shop.outbox().assertContract(contract(), sample));
             shop.assertPrinted("INFO OUTBOX-320 …'billing.orders'…");
         }
     }
@@ -104,7 +104,9 @@ class ContractsGuideTest {
             shop.outbox().receive("orders", "order.placed", "{\"orderId\":\"" + ORDER + "\",\"total\":19.99}");
 
             shop.assertRows(INVOICES, "null");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-353"));
+            shop.assertPrinted("""
+                    WARNING OUTBOX-353 Event 01a2bfbf-5a58-798e-b262-5d6c4837c35b of type 'order.placed' lacks 'amount' of shop.OrderPlaced, and has 'total', which that class does not know. …
+                    """);
         }
     }
 }

@@ -15,15 +15,10 @@ class FailuresGuideTest {
     static final Guide AFTER_RETRIES = new Guide("failures.md", "## Pause a consumer", "")
             .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
 
-    private static Project shop() throws IOException {
-        return shop(PAGE.properties("on-failure"));
-    }
-
     /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
-    static Project shop(String properties) throws IOException {
+    static Project shop() throws IOException {
         return new Project()
                 .without("Orders")
-                .properties(properties)
                 .properties(Tutorial.SHORT_DELAYS)
                 .java("""
                         @Outboxed(aggregate = "order", type = "item.ordered", channel = "orders")
@@ -81,6 +76,8 @@ class FailuresGuideTest {
             shop.assertPrinted("INFO OUTBOX-200 Relay started for channels 'orders' and the parked events of 'billing',"
                     + " 'shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
             shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
+            shop.assertPrinted(
+                    "WARNING OUTBOX-216 … failed in the consumer 'billing' (attempts counted: 1); retrying in …");
             shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
             assertThat(shop.printed()).noneMatch(line -> line.contains("OUTBOX-210"));
             shop.assertSession(PAGE.block("console", "degraded"));
@@ -129,19 +126,19 @@ class FailuresGuideTest {
     @Test
     void aHangingCallIsLoggedAndInterrupted() throws Exception {
         Project project = shop().without("Shipping")
-                .properties("outbox.consumer.orders.slow-after=100ms\noutbox.consumer.timeout=1s");
+                .properties("outbox.consumer.orders.slow-after=100ms")
+                .properties(AFTER_RETRIES.properties("timeout").replace("5min", "1s"));
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("ItemOrdered", 42, "slow"));
             shop.startNode();
 
-            // The times are shorter here, and the line that the call has reached depends on the machine.
-            shop.assertPrinted(AFTER_RETRIES
-                    .block("text", "OUTBOX-332")
-                    .replace("for 5 s", "for …")
-                    .replace("after 1 min", "after 1 s")
-                    .replaceFirst("at java.*\\)\\.", "at …."));
-            shop.assertPrinted(
-                    AFTER_RETRIES.block("text", "CallTimeoutException").replace("(6 s)", "(1 s)"));
+            shop.assertPrinted("""
+                    WARNING OUTBOX-332 The consumer 'billing' (shop.Billing.on) has been running for … with event 01a2bfbd-c67e-7d8b-996b-df7e3da96838 (item.ordered, sequence 1) of channel 'orders', at …. It is interrupted after 1 s.
+                    """);
+            shop.assertPrinted("""
+                    WARNING OUTBOX-323 The consumer 'billing' (shop.Billing.on) failed on event 01a2bfbd-c67e-7d8b-996b-df7e3da96838 (item.ordered, sequence 1) of channel 'orders'.
+                    org.eeoutbox.relay.delivery.schedule.CallTimeoutException: The call of shop.Billing.on was interrupted: it has exceeded 'outbox.consumer.orders.timeout' (1 s).
+                    """);
             shop.call("Billing", "fix");
             shop.assertRows(itemsOf("billing"), "slow");
         }

@@ -17,22 +17,25 @@ class InboxGuideTest {
     private static Project consumingService() throws IOException {
         return new Project()
                 .without("Orders")
-                .java(PAGE.java("class Billing"))
+                .java(Tutorial.BILLING, PAGE.java("@Idempotent"))
                 .java("@ConsumedEvent(type = \"order.placed\") public record OrderPlaced(BigDecimal total) {}")
                 .properties(Guide.quote("consuming.md", "properties", "bootstrap.servers"));
     }
 
     @Test
     void aRedeliveredEventTakesEffectOnce() throws Exception {
-        Project project = new Project().java(PAGE.java("class Billing")).properties(PAGE.properties("retention"));
+        Project project =
+                new Project().java(Tutorial.BILLING, PAGE.java("@Idempotent")).properties(PAGE.properties("retention"));
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("OrderPlaced", ORDER, TOTAL));
             shop.outbox().relay();
             shop.outbox().redeliver();
 
             shop.assertRows(INVOICES, "19.99");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-304"));
-            shop.assertSession(PAGE.block("console", "outboxctl inspect"));
+            shop.assertPrinted("""
+                    FINE OUTBOX-304 Event 01a2bfbf-5a58-798e-b262-5d6c4837c35b, sequence 1, is a duplicate and is skipped (consumer 'billing').
+                    """);
+            shop.assertSession(Guide.quote("concepts.md", "console", "outboxctl inspect"));
         }
     }
 
@@ -48,8 +51,11 @@ class InboxGuideTest {
 
     @Test
     void aRejectedEventWaitsForItsPredecessorOrForARepair() throws Exception {
-        Project project =
-                consumingService().properties(PAGE.properties("order=reject")).properties("outbox.attempts.max=1");
+        Project project = consumingService()
+                .properties(PAGE.properties("order=reject"))
+                .properties("outbox.attempts.max=1")
+                // The breaker would hold each last attempt back for some seconds.
+                .properties("outbox.consumer.circuit-breaker=false");
         try (Application billing = project.deploy()) {
             Node node = billing.startNode();
             node.receive("orders", event("7", 1), event("7", 2), event("7", 4));

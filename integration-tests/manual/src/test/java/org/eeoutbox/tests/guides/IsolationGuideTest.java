@@ -11,7 +11,7 @@ class IsolationGuideTest {
     private static final String BILLED = "SELECT COUNT(*) FROM effect WHERE consumer = 'billing'";
 
     private static Project shop() throws IOException {
-        return FailuresGuideTest.shop(PAGE.properties("circuit-breaker"));
+        return FailuresGuideTest.shop();
     }
 
     /** The times are shorter here than on the page. */
@@ -27,7 +27,9 @@ class IsolationGuideTest {
             shop.assertRows(FailuresGuideTest.itemsOf("shipping"), "slow", "cups");
             shop.call("Billing", "fix");
             shop.assertRows(FailuresGuideTest.itemsOf("billing"), "slow", "cups");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-374"));
+            shop.assertPrinted("""
+                    INFO OUTBOX-374 The consumer 'billing' of channel 'orders' is no longer diverted.
+                    """);
         }
     }
 
@@ -43,7 +45,9 @@ class IsolationGuideTest {
             shop.assertPrinted(PAGE.block("text", "OUTBOX-375"));
             shop.call("Billing", "fix");
             shop.assertRows(BILLED, "8");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-376"));
+            shop.assertPrinted("""
+                    INFO OUTBOX-376 The circuit breaker of the consumer 'billing' of channel 'orders' is closed, since a call has succeeded.
+                    """);
         }
     }
 }

@@ -53,7 +53,9 @@ class OtherProducersGuideTest {
                     order,
                     Node.record(TOPIC, "43", "{\"total\":1}", "id", "43"),
                     Node.record(TOPIC, "44", "{\"total\":2}"));
-            shop.assertPrinted(PAGE.block("text", "has no header"));
+            shop.assertPrinted("""
+                    SEVERE OUTBOX-217 … The message at offset 3 of outbox.event.order-0 has no header 'id' with its event's id. …
+                    """);
             shop.outboxctl(PAGE.block("sh", "outboxctl repair").replace("ID", shop.listedId()));
 
             shop.assertRows("SELECT total FROM invoice ORDER BY total", "1.00", "2.00", "19.99");
@@ -68,7 +70,9 @@ class OtherProducersGuideTest {
                     Node.record("products", "jam", null),
                     Node.record("products", "cup", connectJson("{\\\"name\\\":\\\"Cup\\\"}")));
             shop.assertRows(PRODUCTS, "cup null", "tea Green tea");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-345"));
+            shop.assertPrinted("""
+                    WARNING OUTBOX-345 For the consumers of channel 'products', a payload is still wrapped by Kafka Connect's JsonConverter. Set 'outbox.consumer.products.connect-json' to true to unwrap it, or to false if they read it as it is.
+                    """);
         }
     }
 

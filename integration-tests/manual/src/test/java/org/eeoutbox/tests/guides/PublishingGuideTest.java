@@ -35,11 +35,12 @@ class PublishingGuideTest {
             shop.call("Checkout", "pay", ORDER, TOTAL);
             shop.call("Imports", "add", (Object) "{\"total\":10}".getBytes(UTF_8));
             Object paid = shop.create("Checkout$OrderPaid", ORDER, TOTAL);
-            assertThrown(
-                    PAGE.block("text", "without a transaction"),
-                    () -> shop.events().fire(paid));
-            assertThrown(
-                    PAGE.block("text", "max-bytes"), () -> shop.call("Imports", "add", (Object) new byte[2_000_000]));
+            assertThrown("""
+                    org.eeoutbox.OutboxTransactionRequiredException: The event order.paid was fired without a transaction. Call from a method marked @Transactional, or from an EJB.
+                    """, () -> shop.events().fire(paid));
+            assertThrown("""
+                    org.eeoutbox.OutboxPayloadException: The payload of an event of type order.placed has 2000000 bytes; the limit is 1000000 (outbox.payload.max-bytes). Send a reference to the data, or raise the limit here and at the broker.
+                    """, () -> shop.call("Imports", "add", (Object) new byte[2_000_000]));
             shop.outbox().relay();
 
             assertThat(shop.outbox().published())
@@ -55,7 +56,9 @@ class PublishingGuideTest {
     void aChannelWithoutConsumerOrConnectorFailsTheDeployment() throws Exception {
         Project project = shop().edit("Checkout", "\"orders\"", "\"payments\"");
 
-        assertThrown(PAGE.block("text", "no connector"), project::deploy);
+        assertThrown("""
+                    Events are published on the channel 'payments', which has no connector: set 'mp.messaging.outgoing.payments.connector', such as outbox-kafka, add an @Incoming consumer for local delivery, or …
+                    """, project::deploy);
     }
 
     @Test
@@ -69,17 +72,12 @@ class PublishingGuideTest {
                 .java(PAGE.java("record LinePacked"))
                 .java(PAGE.java("record OrderShipped"))
                 .java("import java.security.Principal;\n%s", PAGE.java("class UserHeader"))
-                .java("@Dependent public class Login { @Produces java.security.Principal user = () -> \"alice\"; }")
-                .java("""
-                        @Outboxed(aggregate = "order", type = "order.refunded", channel = "orders")
-                        public class Refund { @AggregateId public String orderId = "42"; private BigDecimal amount = TEN; }
-                        """);
+                .java("@Dependent public class Login { @Produces java.security.Principal user = () -> \"alice\"; }");
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("com.acme.Shipped", "S-1"));
             shop.call("Invoices", "write", shop.create("Invoice"));
             shop.fire(shop.create("LinePacked", ORDER, 2));
             shop.fire(shop.create("OrderShipped", ORDER, "eu"));
-            shop.fire(shop.create("Refund"));
             shop.outbox().relay();
 
             Map<String, String> user = Map.of("user", "alice");
@@ -92,9 +90,19 @@ class PublishingGuideTest {
                                     shop.rows("SELECT id FROM invoice").get(0),
                                     user),
                             tuple("line.packed", ORDER + ":2", user),
-                            tuple("order.shipped", ORDER.toString(), Map.of("user", "alice", "region", "eu")),
-                            tuple("order.refunded", "42", user));
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-108"));
+                            tuple("order.shipped", ORDER.toString(), Map.of("user", "alice", "region", "eu")));
         }
+    }
+
+    @Test
+    void aClassThatWouldLoseAFieldFailsTheDeployment() throws Exception {
+        Project project = shop().java("""
+                        @Outboxed(aggregate = "order", type = "order.refunded", channel = "orders")
+                        public class Refund { @AggregateId public String orderId = "42"; private BigDecimal amount = TEN; }
+                        """);
+
+        assertThrown(
+                "JSON-B omits the fields [amount] of shop.Refund from the payload. Make the class a record …",
+                project::deploy);
     }
 }

@@ -23,7 +23,7 @@ class RetriesGuideTest {
         return new Project()
                 .java(PAGE.java("class Mailer"))
                 .java(Tutorial.FAKE_MAIL_PROVIDER)
-                .properties(PAGE.properties("on-failure"));
+                .properties(PAGE.properties("The mailer tries"));
     }
 
     @Test
@@ -44,7 +44,9 @@ class RetriesGuideTest {
 
             shop.call("FakeMailProvider", "respondWith", 429);
             shop.call("Orders", "place", TEN);
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-338"));
+            shop.assertPrinted("""
+                    WARNING OUTBOX-338 The consumer 'mailer' (shop.Mailer.on) has asked to get event 01a2bfbf-5017-73be-b307-16030e24dcce (order.placed, sequence 1) of channel 'orders' again in 30 s. The later events of its aggregate wait too. Cause: org.eeoutbox.RetryAfterException: The provider limits our rate.
+                    """);
             shop.assertSession("""
                     $ outboxctl find --state waiting
                     ID                                    CHANNEL  CONSUMER  AGGREGATE                                   SEQUENCE  TYPE          SINCE                        WAITING                                        ATTEMPTS  ERROR
@@ -70,7 +72,6 @@ class RetriesGuideTest {
                                 + PAGE.java("a day late")
                                 + PAGE.java("isLastAttempt"));
         try (Application shop = project.deploy()) {
-            shop.outbox().enableParking();
             shop.call("FakeMailProvider", "respondWith", 503);
             shop.call("Orders", "place", TEN);
             shop.outbox().relay();

@@ -50,7 +50,9 @@ class TenantGuidesTest {
                                     .forEach((name, value) -> System.out.println(name + "=" + value));""")
                 .properties("outbox.source=/shop")
                 .deploy()) {
-            Output.assertThrown(STATE.block("text", "without a tenant"), () -> shop.call("Orders", "place", TEN));
+            Output.assertThrown("""
+                    org.eeoutbox.OutboxMessageException: The event order.placed was fired without a tenant: Tenants.current() is empty on this thread. Enter the tenant before the transaction begins, for example with Tenants.runAs().
+                    """, () -> shop.call("Orders", "place", TEN));
 
             shop.outbox().runAs("acme", () -> shop.call("Orders", "place", TEN));
             shop.outbox().relay();
@@ -85,13 +87,19 @@ class TenantGuidesTest {
 
             shop.startNode();
 
-            shop.assertPrinted(STATE.block("text", "OUTBOX-350"));
-            shop.assertPrinted(STATE.block("text", "OUTBOX-339"));
-            shop.assertRows("SELECT aggregateid FROM outbox_published ORDER BY 1", "acme/42", "initech/42");
+            shop.assertPrinted("""
+                    WARNING OUTBOX-350 The consumer 'billing' cannot process event 01a2bfbf-5881-72d0-97da-da2f1773bf5d (order.placed, sequence 1) of channel 'orders', which is kept. The event's tenant 'globex' is unknown. Add the tenant, so that Tenants.exists accepts it. If it has left, return true from Tenants.isRetired, which drops its events. Until then, a broker's later events wait for this one, unless the channel has on-failure=park.
+                    """);
+            shop.assertPrinted("""
+                    WARNING OUTBOX-339 Dropped event 7c3ce586-ed08-4099-9f12-e84649ac0412 (order.placed, sequence 1) of channel 'orders', since Tenants.isRetired says that its tenant 'initech' has left.
+                    """);
+            shop.assertRows(
+                    "SELECT aggregateid FROM outbox_published ORDER BY 1", "acme/42", "globex/42", "initech/42");
+            shop.assertRows("SELECT channel, aggregateid FROM outbox_waiting", "orders@billing globex/42");
             shop.assertRows("SELECT total FROM invoice", "10.00");
 
             shop.outboxctl(STATE.block("sh", "erase-tenant"));
-            shop.assertRows("SELECT aggregateid FROM outbox_published", "initech/42");
+            shop.assertRows("SELECT aggregateid FROM outbox_published ORDER BY 1", "globex/42", "initech/42");
         }
     }
 
@@ -123,7 +131,9 @@ class TenantGuidesTest {
 
             shop.assertRows("SELECT tenant FROM invoice ORDER BY 1", "acme", "globex", "globex");
             Output.assertThrown(
-                    TIMERS.block("text", "persistence context"),
+                    """
+                    The event order.placed was fired as the tenant 'globex', but the transaction's persistence context was opened for 'acme' and not for 'globex', so it reads and writes the wrong tenant's rows. The transaction is rolled back. …
+                    """,
                     () -> shop.outbox().inTransaction(() -> {
                         shop.outbox().runAs("acme", () -> shop.call("Purchases", "billAll"));
                         shop.outbox().runAs("globex", () -> shop.call("Purchases", "billAll"));

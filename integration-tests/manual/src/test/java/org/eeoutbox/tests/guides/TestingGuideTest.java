@@ -43,13 +43,16 @@ class TestingGuideTest {
                             @Test void failure(TestOutbox outbox) {
                                 provider.respondWith(503);
                                 orders.place(TEN);
+                                outbox.relay();
                                 System.out.println(org.assertj.core.api.Assertions.catchThrowable(outbox::relay));
                             }
                         }
-                        """, PAGE.java("exclude ="), PAGE.java("failChannel"), PAGE.java("enableParking"))
+                        """, PAGE.java("exclude ="), PAGE.java("failChannel"), PAGE.java("parked()"))
                 .runTests();
 
-        output.assertPrinted(PAGE.block("text", "ConsumerFailedException"));
+        output.assertPrinted("""
+                    org.eeoutbox.testing.junit.ConsumerFailedException: A consumer of channel 'orders@mailer' failed on an event of type 'order.placed': java.lang.IllegalStateException: The provider has answered 503.
+                    """);
     }
 
     @Test

@@ -14,6 +14,10 @@ final class Tutorial {
     /** Billing's effects, in their order. */
     static final String INVOICES = "SELECT total FROM invoice ORDER BY id";
 
+    /** The bean around a page's consumer method. */
+    static final String BILLING =
+            "@ApplicationScoped public class Billing { @PersistenceContext EntityManager em; %s }";
+
     /** The settings of the tutorial's step "Publish to Kafka". */
     static final String KAFKA = Guide.quote("getting-started.md", "properties", "outbox-kafka");
 

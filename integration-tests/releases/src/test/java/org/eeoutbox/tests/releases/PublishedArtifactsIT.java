@@ -233,7 +233,7 @@ class PublishedArtifactsIT {
         assertDeliversThroughKafka(
                 withMessaging,
                 build(installed, pom -> pom.replace(STARTER, messagingStarter)),
-                config -> config.replace("outbox.consumer.on-failure=park", ""));
+                config -> config + "outbox.consumer.on-failure=retry\n");
     }
 
     private static void assertDeliversThroughKafka(Server server, Path war, UnaryOperator<String> editConfig)
