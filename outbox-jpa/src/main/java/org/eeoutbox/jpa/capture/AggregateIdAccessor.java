@@ -4,16 +4,21 @@ import java.lang.reflect.Member;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.capture.metadata.Members;
 import org.eeoutbox.jpa.capture.metadata.TextMember;
 
 /** Reads the member of an event that holds the aggregate's id: one marked {@link AggregateId}, or a configured one. */
 final class AggregateIdAccessor {
 
+    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
+
     private final TextMember member;
+    private final AtomicBoolean warnedOfZero = new AtomicBoolean();
 
     private AggregateIdAccessor(TextMember member) {
         this.member = member;
@@ -57,7 +62,16 @@ final class AggregateIdAccessor {
 
     /** The text form of the id of one event; {@code null} if it has none. */
     String idOf(Object event) {
-        return member.read(event, "the aggregate id");
+        String id = member.read(event, "the aggregate id");
+        if ("0".equals(id) && member.textType().isPrimitive() && !warnedOfZero.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-105 An event of the class {0} has the aggregate id 0, and is published with it. If the"
+                            + " database generates the id, call em.flush() after em.persist(), before you create the"
+                            + " event. This is logged once for each event type.",
+                    event.getClass().getName());
+        }
+        return id;
     }
 
     /** The text form of an id that is given without an event, as a value object or as its content. */
