@@ -19,6 +19,13 @@ final class RolesScript {
 
     private RolesScript() {}
 
+    /** PostgreSQL's script has semicolons within statements, and the other drivers take one statement at a time. */
+    static List<String> statements(Dialect dialect, TableNames tables) {
+        String script =
+                of(dialect, tables).orElseThrow().replaceAll("(?m)^--.*", "").strip();
+        return dialect.name().equals("postgresql") ? List.of(script) : List.of(script.split(";", 0));
+    }
+
     static Optional<String> of(Dialect dialect, TableNames tables) {
         TableNames roles = new TableNames(null, tables.prefix());
         String schemaAccess = tables.schema() != null && dialect.name().equals("postgresql")

@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Runs the pending DDL scripts. */
 @NullMarked
@@ -30,13 +31,26 @@ final class SchemaMigrateCommand extends BaseCommand {
     @Mixin
     private final DatabaseOptions database = new DatabaseOptions();
 
+    @Option(
+            names = "--roles",
+            description = "Also create the database roles if they are missing, and grant them their privileges.")
+    private boolean roles;
+
     @Override
     public Integer call() throws SQLException {
         TableNames names = checkedNames();
         try (Connection connection = database.dataSource(environment(), true).getConnection()) {
-            Scripts scripts = new Scripts(Dialect.of(connection), names);
+            Dialect dialect = Dialect.of(connection);
+            Scripts scripts = new Scripts(dialect, names);
+            if (roles && scripts.source("roles").isEmpty()) {
+                throw bad("there is no roles script for " + dialect.name() + "; omit --roles");
+            }
             Result result = migrate(connection, scripts);
             SchemaStatus status = result.status();
+            boolean grants = roles && status.exitCode() == 0;
+            if (grants) {
+                grantRoles(connection, dialect, names);
+            }
             List<Integer> applied = IntStream.rangeClosed(result.before() + 1, status.version())
                     .boxed()
                     .toList();
@@ -48,10 +62,13 @@ final class SchemaMigrateCommand extends BaseCommand {
                 applied.forEach(version -> out().println("Applied version " + version + "."));
                 out().println(status.text());
             }
-            if (result.before() > 0
+            if (grants) {
+                tell("Granted the roles their privileges.");
+            } else if (result.before() > 0
                     && !applied.isEmpty()
                     && scripts.source("roles").isPresent()) {
-                tell("If you use the database roles, run the SQL from 'outboxctl schema print --roles' again.");
+                tell("If you use the database roles, run the SQL from 'outboxctl schema print --roles' again,"
+                        + " or repeat this command with --roles.");
             }
             return status.exitCode();
         }
@@ -83,6 +100,26 @@ final class SchemaMigrateCommand extends BaseCommand {
             throw new OutboxStoreException(
                     "The migration failed" + state + ": " + e.getMessage() + "\nCheck that the user owns the schema. "
                             + consequence,
+                    e);
+        }
+    }
+
+    private void grantRoles(Connection connection, Dialect dialect, TableNames names) {
+        List<String> statements = RolesScript.statements(dialect, names);
+        try {
+            new MigrationAttempts(connection, dialect)
+                    .run(
+                            sql -> {
+                                for (String statement : statements) {
+                                    sql.execute(statement);
+                                }
+                                return true;
+                            },
+                            this::keepWaiting);
+        } catch (SQLException e) {
+            throw new OutboxStoreException(
+                    "The tables are up to date, but granting the roles failed: " + e.getMessage()
+                            + "\nHave an administrator run the SQL from 'outboxctl schema print --roles'.",
                     e);
         }
     }

@@ -96,6 +96,7 @@ class CommandsTest {
         "schema print --database oracle, postgresql",
         "schema print --from-version 99, between 0 and",
         "schema print --from-version -1, between 0 and",
+        "schema migrate --roles, no roles script for h2",
         "schema print --roles, no roles script for h2",
         "schema print --roles --to-version 1, omit",
         "schema migrate --prefix a;b, invalid --schema or --prefix",
