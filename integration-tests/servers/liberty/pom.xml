@@ -17,7 +17,7 @@
     <arquillian-liberty.version>2.1.3</arquillian-liberty.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>DeliveryIT</it.smoke>
+    <it.smoke>BorrowedConnectionIT, DeliveryIT</it.smoke>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>DeliveryIT</it.default>
-    <it.smoke>CaptureIT, InboxIT, SlowFallbackIT</it.smoke>
+    <it.smoke>BorrowedConnectionIT, CaptureIT, InboxIT, SlowFallbackIT</it.smoke>
     <unit.smoke>smoke</unit.smoke>
   </properties>
 

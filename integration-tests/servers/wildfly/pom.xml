@@ -18,7 +18,7 @@
     <arquillian-servlet.version>10.0.0.Final</arquillian-servlet.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>DeliveryIT, CaptureIT, ConsumerIT, ProviderGenerationIT, WildFlyLogIT, XaConnectionIT</it.smoke>
+    <it.smoke>BorrowedConnectionIT, DeliveryIT, CaptureIT, ConsumerIT, ProviderGenerationIT, WildFlyLogIT, XaConnectionIT</it.smoke>
   </properties>
 
   <dependencies>

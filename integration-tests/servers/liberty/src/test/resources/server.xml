@@ -51,7 +51,7 @@
     <connectionManager maxPoolSize="32" connectionTimeout="2s"/>
     <properties.postgresql URL="${outbox.tests.jdbc}" user="${outbox.tests.user}" password="${outbox.tests.password}"/>
   </dataSource>
-  <dataSource id="outbox-single" jndiName="jdbc/outbox-single">
+  <dataSource id="outbox-single" jndiName="jdbc/outbox-single" validationTimeout="5s">
     <jdbcDriver libraryRef="postgresql"/>
     <connectionManager maxPoolSize="1" connectionTimeout="2s"/>
     <properties.postgresql URL="${outbox.tests.jdbc}" user="${outbox.tests.user}" password="${outbox.tests.password}"/>

@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Migrations;
 
@@ -195,9 +196,10 @@ public final class Schema {
 
     /** The same for the relay's data source, which is checked once by {@link #requireSame}. */
     public SqlContext context(DataSource another) {
-        if (another != dataSource && !same.contains(another)) {
+        DataSource pool = TimedSource.poolOf(another);
+        if (pool != dataSource && !same.contains(pool)) {
             requireSame(another);
-            same.add(another);
+            same.add(pool);
         }
         return context();
     }

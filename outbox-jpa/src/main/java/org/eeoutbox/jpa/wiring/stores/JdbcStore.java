@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.operations.OperatedStore;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
@@ -65,15 +66,17 @@ public class JdbcStore implements OperatedStore {
         this.relaySource = relay;
         this.registration = registration;
         this.outbox = new Lazy<>(() -> new JdbcOutboxStore(
-                relay.get(),
+                TimedSource.forRelay(relay.get()),
                 schema,
                 settings.shards(),
                 (sql, channel) -> history || RuleTable.hasHistory(sql, channel)));
-        this.backlog = new Lazy<>(() -> new JdbcBacklog(relay.get(), schema, settings.shards()));
-        this.unserved =
-                new Lazy<>(() -> new UnservedChannels(name, new SqlRunner(relay.get(), schema::context), backlog()));
-        this.housekeeping = new Lazy<>(() -> new Retention(relay.get(), schema, registration.get(), System::nanoTime));
-        this.parking = new Lazy<>(() -> shared.parking().create(relay.get(), schema, settings.shards()));
+        this.backlog = new Lazy<>(() -> new JdbcBacklog(TimedSource.forRelay(relay.get()), schema, settings.shards()));
+        this.unserved = new Lazy<>(() -> new UnservedChannels(
+                name, new SqlRunner(TimedSource.forRelay(relay.get()), schema::context), backlog()));
+        this.housekeeping = new Lazy<>(() ->
+                new Retention(TimedSource.forRetention(relay.get()), schema, registration.get(), System::nanoTime));
+        this.parking =
+                new Lazy<>(() -> shared.parking().create(TimedSource.forRelay(relay.get()), schema, settings.shards()));
         this.operations = new Lazy<>(() -> new OperationsDatabase(relay.get(), schema));
     }
 

@@ -27,6 +27,7 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
@@ -100,7 +101,7 @@ public class StoreBeans {
     static Rollouts rollouts(JdbcStore store, JdbcStores stores, StoreSettings settings) {
         ConfigReader config = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class)));
         return new JdbcRollouts(
-                new SqlRunner(store.relaySource(), store.schema()::context),
+                new SqlRunner(TimedSource.forRelay(store.relaySource()), store.schema()::context),
                 !settings.retention().published().isZero(),
                 stores::hasEverListed,
                 consumer -> {
@@ -149,7 +150,7 @@ public class StoreBeans {
     @Singleton
     static ExternalReader externalReader(StoreSettings config, JdbcStore store) {
         return new ReadEvents(
-                store.relaySource(),
+                TimedSource.forRelay(store.relaySource()),
                 store.schema(),
                 new ReadEvents.Tables(
                         config.channels(), config.shards(), config.retention().published()),

@@ -49,6 +49,10 @@ CREATE TABLE effect (id bigserial, order_id int, version int, node text DEFAULT 
                 .statusCode();
     }
 
+    static String report(URI application) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(application.resolve("api/report"))).body();
+    }
+
     static String console(URI application) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(application.resolve("outbox-console/"))
                         .header(

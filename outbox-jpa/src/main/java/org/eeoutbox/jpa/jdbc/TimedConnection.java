@@ -1,0 +1,87 @@
+package org.eeoutbox.jpa.jdbc;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.eeoutbox.internal.log.Log;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A borrowed connection whose read timeout is removed when it is closed, since not every pool does that. The timeout is an
+ * option of the socket, so neither step needs a round trip. Used by one thread at a time.
+ */
+@NullMarked
+final class TimedConnection implements InvocationHandler {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.store");
+
+    /** MySQL's driver changes the timeout in the executor, and that must happen before the pool has the connection back. */
+    private static final Executor SAME_THREAD = Runnable::run;
+
+    private final Connection connection;
+    private final AdaptiveTimeout timeout;
+    private long lastCallAt;
+
+    /** Each statement runs between two calls of its connection, so none has taken longer than this. */
+    private long longestGapNanos;
+
+    private boolean closed;
+
+    private TimedConnection(Connection connection, AdaptiveTimeout timeout) {
+        this.connection = connection;
+        this.timeout = timeout;
+        this.lastCallAt = timeout.nanoTime();
+    }
+
+    /** Leaves a connection alone that has a timeout, refuses one, or may belong to the application's transaction. */
+    static Connection of(Connection connection, AdaptiveTimeout timeout) {
+        try {
+            if (connection.getNetworkTimeout() != 0 || !connection.getAutoCommit()) {
+                return connection;
+            }
+            connection.setNetworkTimeout(SAME_THREAD, timeout.millis());
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not set a read timeout on a connection.", e);
+            return connection;
+        }
+        return (Connection) Proxy.newProxyInstance(
+                TimedConnection.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                new TimedConnection(connection, timeout));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
+            throws Throwable {
+        long now = timeout.nanoTime();
+        longestGapNanos = Math.max(longestGapNanos, now - lastCallAt);
+        lastCallAt = now;
+        if (!closed && method.getName().equals("close")) {
+            closed = true;
+            restore();
+        }
+        try {
+            return method.invoke(connection, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    /** A lost connection does not raise the timeout, or each one would block the relay longer than the last. */
+    private void restore() {
+        try {
+            if (!connection.isClosed()) {
+                connection.setNetworkTimeout(SAME_THREAD, 0);
+                timeout.record(Duration.ofNanos(longestGapNanos));
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not remove the read timeout of a broken connection.", e);
+        }
+    }
+}

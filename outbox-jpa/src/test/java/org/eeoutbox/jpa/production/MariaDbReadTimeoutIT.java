@@ -1,0 +1,16 @@
+package org.eeoutbox.jpa.production;
+
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.MariaDb;
+import org.junit.jupiter.api.AutoClose;
+
+class MariaDbReadTimeoutIT extends ReadTimeoutContract {
+
+    @AutoClose
+    private static final DatabaseServer SERVER = MariaDb.start();
+
+    @Override
+    DatabaseServer server() {
+        return SERVER;
+    }
+}

@@ -1,0 +1,16 @@
+package org.eeoutbox.jpa.production;
+
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.AutoClose;
+
+class PostgreSqlReadTimeoutIT extends ReadTimeoutContract {
+
+    @AutoClose
+    private static final DatabaseServer SERVER = Postgres.start();
+
+    @Override
+    DatabaseServer server() {
+        return SERVER;
+    }
+}
