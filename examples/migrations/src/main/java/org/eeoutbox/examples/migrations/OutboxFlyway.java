@@ -25,6 +25,15 @@ public final class OutboxFlyway {
      * @param baseline the version that was installed without Flyway (see {@code outboxctl schema status}), or 0
      */
     public static void migrate(DataSource dataSource, String database, int baseline) {
+        migrateTables(dataSource, database, baseline);
+        // H2 has no roles.
+        if (!database.equals("h2")) {
+            grantRoles(dataSource, database);
+        }
+    }
+
+    /** Like {@link #migrate}, for a database without the roles. */
+    public static void migrateTables(DataSource dataSource, String database, int baseline) {
         Flyway.configure()
                 .dataSource(dataSource)
                 .locations("classpath:META-INF/outbox/ddl/" + database)
@@ -35,10 +44,6 @@ public final class OutboxFlyway {
                 .baselineVersion(Integer.toString(baseline))
                 .load()
                 .migrate();
-        // Remove this if you use no roles. H2 has none.
-        if (!database.equals("h2")) {
-            grantRoles(dataSource, database);
-        }
     }
 
     /** Flyway does not pick up a script with this name. It can be repeated, and a new version's tables need it again. */

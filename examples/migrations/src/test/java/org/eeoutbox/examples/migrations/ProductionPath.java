@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.eeoutbox.cli.Outboxctl;
@@ -24,45 +25,79 @@ import org.eeoutbox.lab.MySql;
 import org.eeoutbox.operations.Intent;
 import org.flywaydb.core.Flyway;
 
-/** Follows docs/production.md from an empty server, with the page's own SQL and commands. */
+/** Follows docs/production.md and the hardening with roles from an empty server, with the pages' own SQL and commands. */
 record ProductionPath(DatabaseServer server) {
 
     private static final Path PAGE = Path.of("../../docs/production.md");
+    private static final Path ROLES = Path.of("../../docs/operations/tables.md");
 
     private interface Migration {
         void run(DataSource owner) throws Exception;
     }
 
     void verify() throws Exception {
+        String migrate = commands(PAGE, "outboxctl schema migrate").get(0);
+        followWithOneUser(owner -> outboxctl(migrate));
+        followWithOneUser(
+                owner -> OutboxFlyway.migrateTables(owner, server.product().id(), 0));
+        follow(owner -> migrateFromTwoPods());
         follow(owner -> OutboxFlyway.migrate(owner, server.product().id(), 0));
+        follow(Samples::liquibase);
+    }
+
+    private void followWithOneUser(Migration migration) throws Exception {
+        boolean postgres = server.product() == DatabaseProduct.POSTGRESQL;
+        execute(server.dataSource(), block(PAGE, postgres ? "-- postgresql" : "-- mysql or mariadb"));
+        migration.run(as("shop"));
+
+        assertThat(outboxctl(commands(PAGE, "outboxctl doctor").get(0)))
+                .contains("ok       schema", "ok       privileges", "ok       timeouts");
+        assertThat(outboxctl("outboxctl schema migrate --roles --user shop", 3))
+                .as("this user may not create roles")
+                .contains("The tables are up to date", "schema print --roles");
+        execute(server.dataSource(), "DROP DATABASE shop; DROP USER shop;");
+    }
+
+    private void migrateFromTwoPods() throws Exception {
+        String command = commands(ROLES, "outboxctl schema migrate").get(0);
+        FutureTask<String> other = new FutureTask<>(() -> outboxctl(command));
+        new Thread(other).start();
+        assertThat(outboxctl(command)).contains("Granted the roles");
+        assertThat(other.get()).contains("Granted the roles");
+    }
+
+    private static List<String> commands(Path page, String start) throws IOException {
+        return Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith(start))
+                .toList();
+    }
+
+    private void dropDatabaseAndRoles() throws SQLException {
         execute(server.dataSource(), "DROP DATABASE shop; DROP USER dba, shop, olga;");
         execute(server.dataSource(), "DROP ROLE outbox_application, outbox_relay, outbox_operator, outbox_eraser;");
         if (server.product() == DatabaseProduct.MARIADB) {
             execute(server.dataSource(), "DROP ROLE shop_role, olga_role;");
         }
-        follow(Samples::liquibase);
     }
 
     private void follow(Migration migration) throws Exception {
-        execute(server.dataSource(), block("-- " + server.product().id() + ", as an administrator"));
+        execute(server.dataSource(), block(ROLES, "-- " + server.product().id() + ", as an administrator"));
         execute(as("dba"), "CREATE TABLE invoice (id bigint PRIMARY KEY);");
         migration.run(as("dba"));
-        execute(as("dba"), block("-- as dba, for each"));
+        execute(as("dba"), block(ROLES, "-- as dba, for each"));
         if (server.product() == DatabaseProduct.POSTGRESQL) {
-            execute(as("dba"), block("-- postgresql, as dba"));
+            execute(as("dba"), block(ROLES, "-- postgresql, as dba"));
         }
         // Every later deployment migrates again.
         migration.run(as("dba"));
 
-        List<String> commands = block("export outbox_url")
-                .lines()
-                .filter(line -> line.startsWith("outboxctl doctor"))
-                .toList();
+        List<String> commands = commands(ROLES, "outboxctl doctor");
         assertThat(commands).hasSize(2);
         for (String command : commands) {
             assertThat(outboxctl(command)).contains("ok       schema", "ok       privileges", "ok       timeouts");
         }
         useAsTheApplication();
+        dropDatabaseAndRoles();
     }
 
     /** The console pauses a channel in the same way. */
@@ -86,6 +121,10 @@ record ProductionPath(DatabaseServer server) {
     }
 
     private String outboxctl(String command) throws IOException, InterruptedException {
+        return outboxctl(command, 0);
+    }
+
+    private String outboxctl(String command, int exitCode) throws IOException, InterruptedException {
         List<String> words = List.of(command.replace(" --password", "").split(" ", -1));
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -99,14 +138,14 @@ record ProductionPath(DatabaseServer server) {
         builder.environment().put("OUTBOX_PASSWORD", words.get(words.indexOf("--user") + 1) + "-secret");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as("%s%n%s", command, output).isZero();
+        assertThat(process.waitFor()).as("%s%n%s", command, output).isEqualTo(exitCode);
         return output;
     }
 
     /** The page's code block with this beginning, in any case. */
-    private static String block(String start) throws IOException {
+    private static String block(Path page, String start) throws IOException {
         return Pattern.compile("(?ms)^```\\w+\\n(.*?)^```")
-                .matcher(Files.readString(PAGE))
+                .matcher(Files.readString(page))
                 .results()
                 .map(block -> block.group(1))
                 .filter(text -> text.regionMatches(true, 0, start, 0, start.length()))
