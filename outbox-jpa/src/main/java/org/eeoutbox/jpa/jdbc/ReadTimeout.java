@@ -20,8 +20,9 @@ public final class ReadTimeout {
         if (previous == 0 || previous >= timeout.toMillis()) {
             return work.in(sql);
         }
-        connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
-        return sql.andFinally(work, last -> connection.setNetworkTimeout(Runnable::run, previous));
+        Connection driver = DriverConnection.of(connection).orElse(connection);
+        driver.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
+        return sql.andFinally(work, last -> driver.setNetworkTimeout(Runnable::run, previous));
     }
 
     /** The query timeout that expires first: nine tenths, in the whole seconds that JDBC takes. 0 if there is no timeout. */

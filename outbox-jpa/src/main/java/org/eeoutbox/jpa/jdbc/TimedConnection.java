@@ -25,6 +25,7 @@ final class TimedConnection implements InvocationHandler {
     private static final Executor SAME_THREAD = Runnable::run;
 
     private final Connection connection;
+    private final Connection driver;
     private final AdaptiveTimeout timeout;
     private long lastCallAt;
 
@@ -33,19 +34,22 @@ final class TimedConnection implements InvocationHandler {
 
     private boolean closed;
 
-    private TimedConnection(Connection connection, AdaptiveTimeout timeout) {
+    private TimedConnection(Connection connection, Connection driver, AdaptiveTimeout timeout) {
         this.connection = connection;
+        this.driver = driver;
         this.timeout = timeout;
         this.lastCallAt = timeout.nanoTime();
     }
 
     /** Leaves a connection alone that has a timeout, refuses one, or may belong to the application's transaction. */
     static Connection of(Connection connection, AdaptiveTimeout timeout) {
+        Connection driver;
         try {
-            if (connection.getNetworkTimeout() != 0 || !connection.getAutoCommit()) {
+            driver = DriverConnection.of(connection).orElse(null);
+            if (driver == null || driver.getNetworkTimeout() != 0 || !connection.getAutoCommit()) {
                 return connection;
             }
-            connection.setNetworkTimeout(SAME_THREAD, timeout.millis());
+            driver.setNetworkTimeout(SAME_THREAD, timeout.millis());
         } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not set a read timeout on a connection.", e);
             return connection;
@@ -53,7 +57,7 @@ final class TimedConnection implements InvocationHandler {
         return (Connection) Proxy.newProxyInstance(
                 TimedConnection.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                new TimedConnection(connection, timeout));
+                new TimedConnection(connection, driver, timeout));
     }
 
     @Override
@@ -76,8 +80,8 @@ final class TimedConnection implements InvocationHandler {
     /** A lost connection does not raise the timeout, or each one would block the relay longer than the last. */
     private void restore() {
         try {
-            if (!connection.isClosed()) {
-                connection.setNetworkTimeout(SAME_THREAD, 0);
+            if (!driver.isClosed()) {
+                driver.setNetworkTimeout(SAME_THREAD, 0);
                 timeout.record(Duration.ofNanos(longestGapNanos));
             }
         } catch (SQLException | RuntimeException e) {

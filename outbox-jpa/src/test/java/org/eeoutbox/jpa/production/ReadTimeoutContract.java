@@ -211,7 +211,7 @@ abstract class ReadTimeoutContract {
         return proxy(Connection.class, (self, method, arguments) -> {
             if (method.getName().equals("prepareStatement")) {
                 timeoutsOfStatements.add(physical.getNetworkTimeout());
-            } else if (refusesTimeouts && method.getName().equals("setNetworkTimeout")) {
+            } else if (refusesTimeouts && method.getName().matches("unwrap|setNetworkTimeout")) {
                 throw new SQLFeatureNotSupportedException();
             }
             try {
