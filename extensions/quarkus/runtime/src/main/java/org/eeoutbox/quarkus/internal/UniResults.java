@@ -1,6 +1,7 @@
 package org.eeoutbox.quarkus.internal;
 
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -22,14 +23,17 @@ public final class UniResults implements LazyResultType {
     /** Failures are returned and not thrown, since {@code @Transactional} would commit after a checked exception. */
     @Override
     public CompletionStage<?> run(Object result) {
-        CompletableFuture<?> running = ((Uni<?>) result).subscribeAsCompletionStage();
+        // In Quarkus 3.27, cancelling Mutiny's own future does not reach the Uni.
+        CompletableFuture<Object> running = new CompletableFuture<>();
+        Cancellable subscription =
+                ((Uni<?>) result).subscribe().with(running::complete, running::completeExceptionally);
         try {
             running.get();
             return running;
         } catch (ExecutionException e) {
             return running;
         } catch (InterruptedException e) {
-            running.cancel(false);
+            subscription.cancel();
             return CompletableFuture.failedFuture(e);
         } finally {
             propagation.awaitOtherThreads();
