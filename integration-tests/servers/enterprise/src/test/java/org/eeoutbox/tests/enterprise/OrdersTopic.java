@@ -25,6 +25,7 @@ final class OrdersTopic implements AutoCloseable {
 
     String settings() {
         return "mp.messaging.outgoing.orders.connector=outbox-kafka\n"
+                + "mp.messaging.incoming.orders-loopback.group.id=journal.orders\n"
                 + "mp.messaging.outgoing.orders.bootstrap.servers=" + kafka.bootstrapServers() + "\n";
     }
 
