@@ -331,7 +331,7 @@ public class TransactionalInbox implements Inbox {
         delivery.work().run();
         if (registry.getRollbackOnly()) {
             throw new OutboxTransactionRequiredException("The work of the consumer '" + delivery.consumer()
-                    + "' has marked its transaction for rollback without throwing, so event "
+                    + "' has marked its transaction for rollback without throwing, or the transaction has timed out, so event "
                     + delivery.event().id()
                     + " has had no effect and must be redelivered. Let exceptions propagate, or"
                     + " do what may fail in a transaction of its own.");

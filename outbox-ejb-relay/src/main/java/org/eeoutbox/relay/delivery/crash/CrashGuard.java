@@ -159,7 +159,7 @@ public final class CrashGuard {
                 call.method(),
                 new PermanentFailureException(
                         "The JVM died during three calls in a row of " + call.method()
-                                + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you retry the event."));
+                                + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you republish the event."));
     }
 
     /** The same for an event and its parked copy. Another producer's event may lack an id. */

@@ -87,7 +87,7 @@ public class ThreadTransaction {
     public void extend(Duration timeout) {
         int seconds = (int) Math.min(timeout.plus(MARGIN).toSeconds(), Integer.MAX_VALUE / 1_000);
         try {
-            if (!PayaraEnlistment.extendTimeout(seconds)) {
+            if (!PayaraEnlistment.allowsTransactionOf(seconds)) {
                 demarcation().setTransactionTimeout(seconds);
             }
         } catch (SystemException | RuntimeException e) {
@@ -113,7 +113,7 @@ public class ThreadTransaction {
                 user.rollback();
             }
             user.setTransactionTimeout(0);
-            PayaraEnlistment.extendTimeout(0);
+
         } catch (SystemException | RuntimeException e) {
             // A transaction that stays open fails each later call on this thread, so nothing is lost.
             LOG.log(System.Logger.Level.DEBUG, "Cannot reset the transaction of a consumer's thread.", e);

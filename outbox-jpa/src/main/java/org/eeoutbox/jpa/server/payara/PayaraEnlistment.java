@@ -90,23 +90,11 @@ public class PayaraEnlistment implements Serializable {
         }
     }
 
-    /**
-     * Raises the timeout of the thread's next transactions if they have one, or resets it for 0. The timeout of these servers' {@code UserTransaction}
-     * does not apply to {@code @Transactional}.
-     *
-     * @return false on another server
-     */
-    public static boolean extendTimeout(int seconds) throws SystemException {
-        if (SERVER == null) {
-            return false;
-        }
-        boolean longEnough = seconds > 0
+    /** Whether this is one of these servers, and the thread's next transaction may last so long. By default they have no limit, and setting one costs a timer task. */
+    public static boolean allowsTransactionOf(int seconds) {
+        return SERVER != null
                 && Reflection.tryCall(SERVER.transactions, "getEffectiveTimeout") instanceof Integer current
                 && (current == 0 || current >= seconds);
-        if (!longEnough) {
-            SERVER.transactions.setTransactionTimeout(seconds);
-        }
-        return true;
     }
 
     @AroundInvoke
