@@ -124,6 +124,10 @@ public enum ConsumerLog implements LogMessage {
             396,
             Level.WARNING,
             "Channel '%s' parks failed events, but this node has no relay to retry them. Set 'outbox.consumer.%1$s.on-failure' to 'park' if another node with these consumers has one, and otherwise to 'retry'."),
+    SLOW_STARTUP(
+            397,
+            Level.WARNING,
+            "The consumers start now, although the startup observers of %s have not all returned within a minute. An observer should not wait for a consumer."),
     STORE_HELD(
             351,
             Level.WARNING,

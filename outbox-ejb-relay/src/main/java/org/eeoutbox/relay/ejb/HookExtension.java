@@ -13,9 +13,12 @@ import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import jakarta.enterprise.inject.spi.configurator.ObserverMethodConfigurator;
 import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -95,8 +98,12 @@ public class HookExtension implements Extension {
         start.whenEnded(afterStart, System.nanoTime());
     }
 
-    /** To be called regularly. */
-    public void tick() {
-        start.giveUpIfOverdue(System.nanoTime());
+    /** To be called regularly. Returns true once, if it stops waiting for an observer that has begun. */
+    public boolean tick() {
+        List<String> unfinished = start.giveUpIfOverdue(System.nanoTime());
+        if (!unfinished.isEmpty()) {
+            Notice.of(ConsumerLog.SLOW_STARTUP, unfinished).log();
+        }
+        return !unfinished.isEmpty();
     }
 }

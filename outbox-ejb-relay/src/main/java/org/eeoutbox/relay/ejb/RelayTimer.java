@@ -87,7 +87,9 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             startup.replaceIfOverdue(System.nanoTime());
-            hooks.tick();
+            if (hooks.tick()) {
+                running.assumeStarted();
+            }
             tasks.get(timer.getInfo()).run();
         });
     }

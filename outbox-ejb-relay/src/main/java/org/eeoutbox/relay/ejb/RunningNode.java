@@ -93,7 +93,12 @@ public class RunningNode implements RelayStatus {
     }
 
     /** Consumers start after the application's own observers. Servers differ in whether those come before the EJB's start. */
-    synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+    void applicationStarted(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+        assumeStarted();
+    }
+
+    /** Ends the wait for {@link Startup}, which an observer that does not return holds up. */
+    public synchronized void assumeStarted() {
         if (!applicationStarted && !held) {
             node.ifPresent(Node::startConsumers);
         }

@@ -2,14 +2,15 @@ package org.eeoutbox.relay.ejb;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the classes that observe the application's start, however long they take once they have begun. Thread-safe. */
+/** Waits for the classes that observe the application's start. Thread-safe. */
 @NullMarked
 final class StartHooks {
-    /** A module that never gets the events must not keep the consumers waiting for ever. */
+    /** A module may never get the events, and an observer may itself wait for a consumer. */
     static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Set<Class<?>> expected = new HashSet<>();
@@ -39,11 +40,16 @@ final class StartHooks {
         runIfDone();
     }
 
-    synchronized void giveUpIfOverdue(long now) {
-        if (action != null && now - waitingSince >= TIMEOUT_NANOS) {
-            expected.clear();
-            runIfDone();
+    /** Returns the classes whose observers had begun, if it gives up now. */
+    synchronized List<String> giveUpIfOverdue(long now) {
+        if (action == null || now - waitingSince < TIMEOUT_NANOS) {
+            return List.of();
         }
+        List<String> unfinished = running.stream().map(Class::getName).sorted().toList();
+        expected.clear();
+        running.clear();
+        runIfDone();
+        return unfinished;
     }
 
     private void runIfDone() {

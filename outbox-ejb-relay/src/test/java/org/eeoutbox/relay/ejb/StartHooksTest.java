@@ -18,11 +18,24 @@ class StartHooksTest {
     }
 
     @Test
-    void anObserverThatHasBegunIsAwaitedWithoutLimit() {
+    void anObserverThatWaitsForAConsumerDoesNotHangTheStart() {
         hooks.expect(String.class);
         hooks.whenEnded(starts::incrementAndGet, 0);
         hooks.begun(String.class);
-        hooks.giveUpIfOverdue(StartHooks.TIMEOUT_NANOS);
+
+        assertThat(hooks.giveUpIfOverdue(StartHooks.TIMEOUT_NANOS)).containsExactly("java.lang.String");
+        assertThat(starts).hasValue(1);
+        hooks.ended(String.class);
+        assertThat(starts).hasValue(1);
+    }
+
+    @Test
+    void anObserverThatHasBegunIsAwaited() {
+        hooks.expect(String.class);
+        hooks.whenEnded(starts::incrementAndGet, 0);
+        hooks.begun(String.class);
+
+        hooks.giveUpIfOverdue(StartHooks.TIMEOUT_NANOS - 1);
         assertThat(starts).hasValue(0);
 
         hooks.ended(String.class);
