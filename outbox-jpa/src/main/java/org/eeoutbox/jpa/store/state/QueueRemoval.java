@@ -23,7 +23,6 @@ import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.BlockedAggregates.Block;
-import org.eeoutbox.jpa.store.BlockedAggregates.Key;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.spi.ShardId;
@@ -54,7 +53,7 @@ public final class QueueRemoval {
     public record Result(Set<UUID> deleted, int gaps) {}
 
     /** An event's place in its queue. */
-    private record Link(String table, UUID id, Key key, long sequence, long previous) {}
+    private record Link(String table, UUID id, BlockedAggregates.Key key, long sequence, long previous) {}
 
     /** The sequences that are left in a queue, and whether any of their events will stay. */
     private record Rest(long first, long last, boolean stays) {
@@ -73,7 +72,7 @@ public final class QueueRemoval {
     private final BlockedQueues queues;
 
     /** Each aggregate's deleted events by sequence, with the nearest predecessor that was not deleted. */
-    private final Map<Key, NavigableMap<Long, Link>> removed = new LinkedHashMap<>();
+    private final Map<BlockedAggregates.Key, NavigableMap<Long, Link>> removed = new LinkedHashMap<>();
 
     public QueueRemoval(Sql sql, Dialect dialect, ShardId shard) {
         this.sql = sql;
@@ -104,14 +103,14 @@ public final class QueueRemoval {
             return new Result(deleted, 0);
         }
         blocked.announce();
-        Map<Key, Block> blocks =
+        Map<BlockedAggregates.Key, Block> blocks =
                 BlockedAggregates.UNREAD.among(sql, shard, links.stream().map(Link::key));
         links.forEach(link -> noteRemoved(link, blocks.get(link.key())));
         // Read first, so that a successor which commits in between is relinked, and at worst counted as a gap.
-        Map<Key, Rest> rests = rests(selection);
-        Set<Key> closed = new HashSet<>();
+        Map<BlockedAggregates.Key, Rest> rests = rests(selection);
+        Set<BlockedAggregates.Key> closed = new HashSet<>();
         int gaps = 0;
-        for (Map.Entry<Key, NavigableMap<Long, Link>> queue : removed.entrySet()) {
+        for (Map.Entry<BlockedAggregates.Key, NavigableMap<Long, Link>> queue : removed.entrySet()) {
             Rest rest = rests.getOrDefault(queue.getKey(), Rest.EMPTY);
             boolean marked = skipHead(queue.getValue().headMap(rest.first(), false), blocks.get(queue.getKey()));
             if (marked
@@ -204,7 +203,8 @@ public final class QueueRemoval {
                         long sequence = row.getLong("sequence");
                         long stored = row.getLong("previous_sequence");
                         long previous = row.wasNull() ? Sequences.predecessor(sequence) : stored;
-                        links.add(new Link(table, sql.uuid(row, "id"), Key.of(row), sequence, previous));
+                        links.add(new Link(
+                                table, sql.uuid(row, "id"), BlockedAggregates.Key.of(row), sequence, previous));
                     },
                     Fragment.of("SELECT id, aggregatetype, aggregateid, sequence, previous_sequence")
                             .append(queued(table))
@@ -214,12 +214,14 @@ public final class QueueRemoval {
         return links;
     }
 
-    private Map<Key, Rest> rests(Fragment selection) throws SQLException {
-        Map<Key, Rest> rests = new HashMap<>();
+    private Map<BlockedAggregates.Key, Rest> rests(Fragment selection) throws SQLException {
+        Map<BlockedAggregates.Key, Rest> rests = new HashMap<>();
         for (String table : UnpublishedEvents.TABLES) {
             sql.forEach(
                     row -> rests.merge(
-                            Key.of(row), new Rest(row.getLong(3), row.getLong(4), row.getInt(5) > 0), Rest::plus),
+                            BlockedAggregates.Key.of(row),
+                            new Rest(row.getLong(3), row.getLong(4), row.getInt(5) > 0),
+                            Rest::plus),
                     Fragment.of("SELECT aggregatetype, aggregateid, MIN(sequence), MAX(sequence), MAX(CASE WHEN ")
                             .append(selection)
                             .append(" THEN 0 ELSE 1 END)")
@@ -232,7 +234,8 @@ public final class QueueRemoval {
 
     private Fragment aggregateIds() {
         return Fragment.in(
-                "e.aggregateid", removed.keySet().stream().map(Key::id).toList());
+                "e.aggregateid",
+                removed.keySet().stream().map(BlockedAggregates.Key::id).toList());
     }
 
     /** The FROM and WHERE clauses for a table's queued events. Unordered, replayed and skipped ones are in no queue. */
