@@ -240,7 +240,8 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
             if (row.isEmpty()) {
                 return Optional.empty();
             }
-            Audit.write(session, "reveal", intent, Decision.done(row.get(), "Payload and headers were read."));
+            Audit.writeWithOrigin(
+                    session, "reveal", intent, Decision.done(row.get(), "Payload and headers were read."));
             return session.events().content(id);
         });
     }

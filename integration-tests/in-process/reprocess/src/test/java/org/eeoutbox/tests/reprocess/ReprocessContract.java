@@ -286,6 +286,9 @@ abstract class ReprocessContract extends Deployed {
                 .contains("Shop$Billing.placed(Shop.java:", "Caused by: java.lang.ArithmeticException");
         assertRefused(id, "billing", "The parked copy " + copy, "is quarantined");
         assertRefused(copy, "billing", "is quarantined");
+        new OperationsDatabase(database.operator, database.schema)
+                .inspectAs("vera")
+                .reveal(copy, "OPS-17");
         operations.repair(copy, Repair.payload("{\"order\":\"42\",\"quantity\":1}".getBytes(UTF_8)), WHY);
         operations.republish(copy, WHY);
         assertThat(newEffects()).containsExactlyInAnyOrder("billing 1", "shipping -1", "mailer -1");
@@ -295,8 +298,9 @@ abstract class ReprocessContract extends Deployed {
 
         assertThat(newEffects()).containsExactlyInAnyOrder("billing 1", "shipping -1");
         assertRefused(copy, "shipping", "is on the channel 'orders@billing'");
-        assertThat(database.strings("SELECT origin_id FROM outbox_audit WHERE action IN ('repair', 'republish')"))
-                .containsExactly(id.toString(), id.toString());
+        assertThat(database.strings(
+                        "SELECT origin_id FROM outbox_audit WHERE action IN ('reveal', 'repair', 'republish')"))
+                .containsExactly(id.toString(), id.toString(), id.toString());
     }
 
     @Test
