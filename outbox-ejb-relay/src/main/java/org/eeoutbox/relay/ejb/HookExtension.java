@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports when the application's own life-cycle observers run. Weld fires these events for one module at a time, and on Payara a WAR's
@@ -37,6 +39,7 @@ public class HookExtension implements Extension {
     private final StartHooks start = new StartHooks();
     private volatile Runnable beforeStop = () -> {};
     private volatile boolean hasNode;
+    private volatile @Nullable Thread starter;
 
     /** For the container. */
     public HookExtension() {}
@@ -71,8 +74,7 @@ public class HookExtension implements Extension {
         }
         for (Class<?> type : starting) {
             start.expect(type);
-            add(discovery, type, Object.class, FIRST, () -> start.begun(type))
-                    .addQualifier(Initialized.Literal.APPLICATION);
+            add(discovery, type, Object.class, FIRST, () -> begun(type)).addQualifier(Initialized.Literal.APPLICATION);
             add(discovery, type, Startup.class, Integer.MAX_VALUE, () -> start.ended(type));
         }
         for (Class<?> type : stopping) {
@@ -101,9 +103,23 @@ public class HookExtension implements Extension {
     /** To be called regularly. Returns true once, if it stops waiting for an observer that has begun. */
     public boolean tick() {
         List<String> unfinished = start.giveUpIfOverdue(System.nanoTime());
-        if (!unfinished.isEmpty()) {
-            Notice.of(ConsumerLog.SLOW_STARTUP, unfinished).log();
+        if (unfinished.isEmpty() || !isStillStarting()) {
+            return false;
         }
-        return !unfinished.isEmpty();
+        Notice.of(ConsumerLog.SLOW_STARTUP, unfinished).log();
+        return true;
+    }
+
+    private void begun(Class<?> type) {
+        starter = Thread.currentThread();
+        start.begun(type);
+    }
+
+    /** Not if an observer has thrown. WildFly leaves the EJBs of that failed deployment running, and its consumers must not start. */
+    private boolean isStillStarting() {
+        Thread thread = starter;
+        return thread != null
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().startsWith("org.jboss.weld.event."));
     }
 }
