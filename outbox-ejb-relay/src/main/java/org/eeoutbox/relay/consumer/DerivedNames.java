@@ -51,7 +51,8 @@ record DerivedNames(ConsumerFacts facts, Config config) {
         if (!lines.isEmpty()) {
             throw new OutboxConfigurationException(
                     "Each consumer group, queue and subscription needs a fixed name, since one that is derived from the consumers"
-                            + " changes with them. Add this to the configuration, which keeps the name that these consumers have had so far:\n"
+                            + " changes with them. If this version adds, renames or removes a consumer, take the name that the previous one has logged at its start."
+                            + " Otherwise add this to the configuration, which keeps the name:\n"
                             + String.join("\n", lines) + "\n");
         }
     }
