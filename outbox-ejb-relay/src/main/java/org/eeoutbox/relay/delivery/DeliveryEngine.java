@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -122,8 +121,7 @@ public final class DeliveryEngine {
         this.threads = threads;
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
-        Judge judge =
-                new Judge(registry, routes, () -> stopping, /* repeats= */ true, new CrashGuard(record, Instant.now()));
+        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true, new CrashGuard(record));
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);

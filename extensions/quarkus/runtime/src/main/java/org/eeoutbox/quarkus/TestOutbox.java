@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -141,7 +142,7 @@ public final class TestOutbox {
     public void receive(OutboxMessage message) {
         requireNoTransaction("receive()");
         String channel = known(message.channel().orElse(""));
-        Envelope event = EventCodec.withKey(EventCodec.envelope(message));
+        Envelope event = EventCodec.withKey(EventCodec.envelope(message, Instant.now()));
         // As in production, the consumer shares neither the caller's thread nor its request context.
         Optional<Throwable> failure = CompletableFuture.supplyAsync(
                         () -> delivery.received(channel, event), call -> new Thread(call, "outbox-test").start())

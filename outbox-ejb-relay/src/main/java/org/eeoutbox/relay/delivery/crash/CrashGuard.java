@@ -40,21 +40,20 @@ public final class CrashGuard {
     private static final int FAILS_AFTER = 3;
 
     private final NodeRecord node;
-    private final Instant started;
+
     private final ExclusiveCalls calls;
     private final Map<List<String>, Long> firstCalls = new ConcurrentHashMap<>();
     private final Set<UUID> failed = ConcurrentHashMap.newKeySet();
 
-    /** Later events than {@code started} cannot have caused the last crash. */
-    public CrashGuard(NodeRecord node, Instant started) {
+    public CrashGuard(NodeRecord node) {
         this.node = node;
-        this.started = started;
+
         this.calls = new ExclusiveCalls(node.clock);
     }
 
     /** One that records nothing. */
     public static CrashGuard none() {
-        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Instant.MIN);
+        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0));
     }
 
     /** Whether a call with an event would be recorded, which keeps it out of batches. */
@@ -67,12 +66,13 @@ public final class CrashGuard {
         return now - first < NodeRecord.PROBATION.toNanos() && !isNew(event);
     }
 
+    /** An event from after the start cannot have caused the last crash. */
     private boolean isNew(Envelope event) {
         try {
             return event.metadata()
                     .attribute("time")
                     .map(Instant::parse)
-                    .filter(started::isBefore)
+                    .filter(node::wasRunningAt)
                     .isPresent();
         } catch (DateTimeParseException e) {
             return false;

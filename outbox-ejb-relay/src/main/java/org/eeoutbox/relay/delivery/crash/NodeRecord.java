@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.delivery.crash;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,7 +45,8 @@ public final class NodeRecord {
     private volatile @Nullable CallJournal journal;
     private volatile boolean unclean;
     private volatile boolean stopped;
-    private long joinedAt;
+    private volatile Instant joined = Instant.EPOCH;
+    private volatile long joinedAt;
     private long dueAt;
 
     /** The channels are those that the node consumes. */
@@ -61,13 +64,20 @@ public final class NodeRecord {
 
     private static long thisJvm() {
         ProcessHandle process = ProcessHandle.current();
-        return (process.info().startInstant().orElseGet(Instant::now).toEpochMilli() << 22) ^ process.pid();
+        return (process.info().startInstant().map(Instant::toEpochMilli).orElseGet(System::nanoTime) << 22)
+                ^ process.pid();
     }
 
     /** Null unless calls have to be recorded. */
     @Nullable
     CallJournal journalIfUnclean() {
         return unclean && !stopped ? journal : null;
+    }
+
+    /** By the database's clock. A time in the future comes from a clock that is ahead, and shows nothing. */
+    boolean wasRunningAt(Instant time) {
+        return time.isAfter(joined)
+                && time.isBefore(joined.plusNanos(clock.getAsLong() - joinedAt).plusSeconds(1));
     }
 
     /** To be called before the first call, and then at each heartbeat. Blocks while the database does. */
@@ -95,6 +105,7 @@ public final class NodeRecord {
     private void join(CallJournal found, long now) {
         found.renew(id, channels);
         silent.putAll(found.nodes(channels));
+        joined = requireNonNull(silent.get(id));
         silent.keySet().removeIf(other -> other.getMostSignificantBits() == id.getMostSignificantBits());
         unclean = !silent.isEmpty();
         joinedAt = now;

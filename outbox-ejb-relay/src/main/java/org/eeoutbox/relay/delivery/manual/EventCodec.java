@@ -41,7 +41,7 @@ public record EventCodec(
         EventSelector selector = selector(type);
         List<T> events = new ArrayList<>();
         for (OutboxMessage message : messages) {
-            Envelope envelope = envelope(message);
+            Envelope envelope = envelope(message, Instant.EPOCH);
             selector.select(envelope.metadata())
                     .ifPresent(choice -> scopeOf(message)
                             .run(() -> Optional.ofNullable(registry.decode(envelope, (Class<?>) choice.javaType()))
@@ -94,15 +94,14 @@ public record EventCodec(
     }
 
     /** With a new id and no sequence. */
-    public static Envelope envelope(OutboxMessage message) {
-        return envelope(message, OptionalLong.empty());
+    public static Envelope envelope(OutboxMessage message, Instant time) {
+        return envelope(message, OptionalLong.empty(), time);
     }
 
     /** With a new id. */
-    public static Envelope envelope(OutboxMessage message, OptionalLong sequence) {
+    public static Envelope envelope(OutboxMessage message, OptionalLong sequence, Instant time) {
         return Envelope.of(
-                new OutboxEvent(UUID.randomUUID(), message, sequence, OptionalLong.empty(), Instant.now(), 0, 1),
-                SOURCE);
+                new OutboxEvent(UUID.randomUUID(), message, sequence, OptionalLong.empty(), time, 0, 1), SOURCE);
     }
 
     /** Adds the key that the outbox gives a Kafka record. */

@@ -39,7 +39,7 @@ class CrashGuardTest {
     private final class Jvm implements CallJournal {
         final NodeRecord record =
                 new NodeRecord(UUID.randomUUID(), () -> Optional.of(this), Set.of("orders"), clock::get);
-        final CrashGuard guard = new CrashGuard(record, START);
+        final CrashGuard guard = new CrashGuard(record);
         final AtomicInteger statements = new AtomicInteger();
         volatile boolean cut;
 
@@ -235,6 +235,10 @@ class CrashGuardTest {
         jvm.call(event("new", START.plusMillis(1)), true, () -> {});
         assertThat(jvm.statements).hasValue(0);
         jvm.call("old", () -> assertThat(rows).hasSize(1));
+        jvm.call(
+                event("ahead", START.plusSeconds(3_600)),
+                true,
+                () -> assertThat(rows).hasSize(1));
         jvm.heartbeatAfter(NodeRecord.PROBATION);
         jvm.call("old", () -> assertThat(rows).isEmpty());
         assertThat(nodes).hasSize(2);

@@ -9,6 +9,7 @@ import jakarta.json.JsonValue;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -198,10 +199,12 @@ final class ApplicationContract {
     }
 
     private static Envelope envelope(Reader reader, Event recorded, JsonValue payload) {
-        return EventCodec.envelope(EventCodec.foreign(reader.channel(), recorded.type())
-                .version(Math.max(1, recorded.version()))
-                .json(payload.toString())
-                .build());
+        return EventCodec.envelope(
+                EventCodec.foreign(reader.channel(), recorded.type())
+                        .version(Math.max(1, recorded.version()))
+                        .json(payload.toString())
+                        .build(),
+                Instant.now());
     }
 
     /** The first version from which no upcaster leads on towards a reader's. */

@@ -3,6 +3,7 @@ package org.eeoutbox.testing.junit;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -70,7 +71,9 @@ final class Consumers {
                 && message.ordered()
                 && registry.channel(channel).settings().parks();
         fromBroker(
-                channel, EventCodec.envelope(message, numbered ? OptionalLong.of(++sequence) : OptionalLong.empty()));
+                channel,
+                EventCodec.envelope(
+                        message, numbered ? OptionalLong.of(++sequence) : OptionalLong.empty(), Instant.now()));
     }
 
     /** Like a broker, keeps the event for redelivery even if a consumer fails. */
