@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The database users of docs/production.md: an owner who is no superuser, and users who have only roles. Thread-safe. */
+/** The database users of docs/operations/tables.md: an owner who is no superuser, and users who have only roles. Thread-safe. */
 @NullMarked
 record Accounts(DatabaseServer server) {
 

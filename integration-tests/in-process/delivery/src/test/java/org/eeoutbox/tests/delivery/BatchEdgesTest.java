@@ -72,9 +72,6 @@ class BatchEdgesTest {
     Event<Booked> booked;
 
     @Inject
-    Edges.Helper helper;
-
-    @Inject
     @Any
     Instance<Object> beans;
 
@@ -93,7 +90,7 @@ class BatchEdgesTest {
         nodes.close();
     }
 
-    private static List<Envelope> events(String names) {
+    static List<Envelope> events(String names) {
         return Stream.of(names.split(" "))
                 .map(name -> Records.paid(name.substring(0, 1), Long.parseLong(name.substring(1))))
                 .toList();
@@ -146,20 +143,6 @@ class BatchEdgesTest {
         deliver(channel, "a1 b1");
 
         assertThat(Effects.strings("SELECT changedBy FROM Stock ORDER BY id")).containsExactly("user-a1", "user-b1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"single", "batched"})
-    void aTransactionTimeoutThatACallSetsDoesNotReachTheNextTransaction(String channel) {
-        SCRIPTS.put("a1", books -> helper.limit());
-        SCRIPTS.put(
-                "f1",
-                books -> Effects.add(
-                        "timeout " + TransactionImple.getTransaction().getTimeout()));
-
-        deliver(channel, "a1 b1 c1 d1 e1 f1");
-
-        assertThat(Effects.all()).contains("timeout 0");
     }
 
     @Test

@@ -93,6 +93,7 @@ class QuarkusKafkaKeysIT {
                 .maven(
                         "test",
                         "-Dtest=SuppliedBroker",
+                        "-Dmp.messaging.incoming.parcels-loopback.group.id=supplied",
                         "-Dbroker=" + kafka.bootstrapServers(),
                         "-Dmp.messaging.outgoing.parcels.connector=outbox-kafka");
 

@@ -30,7 +30,11 @@ class QuarkusRabbitIT {
 
     private String[] channel(String name) {
         String prefix = "mp.messaging.outgoing." + name;
-        return new String[] {prefix + ".connector=outbox-rabbitmq", prefix + ".uri=" + rabbit.uri()};
+        return new String[] {
+            prefix + ".connector=outbox-rabbitmq",
+            prefix + ".uri=" + rabbit.uri(),
+            "mp.messaging.incoming." + name + "-loopback.queue.name=" + name
+        };
     }
 
     /** A lock on the consumer's table keeps messages unacked at each fault, whatever the machine's speed. */
