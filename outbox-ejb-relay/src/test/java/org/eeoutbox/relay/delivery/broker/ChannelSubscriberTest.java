@@ -177,8 +177,11 @@ class ChannelSubscriberTest {
 
     /** Event 1 is nacked. Event 3, of another aggregate, is sent after that, and so would run after event 2. */
     private void nackTheFirst(List<String> effects) {
+        CompletableFuture<Void> secondSent = new CompletableFuture<>();
         ChannelSubscriber subscriber = subscriber(OnFailure.NACK, OptionalInt.of(1), event -> {
             if (event.metadata().id().equals("1")) {
+                // A channel that the nack has halted would not request event 2.
+                secondSent.join();
                 return Optional.of(new IOException());
             }
             effects.add(event.metadata().id());
@@ -186,6 +189,7 @@ class ChannelSubscriberTest {
         });
         send(subscriber, message("1", "a", 0));
         send(subscriber, message("2", "a", 0));
+        secondSent.complete(null);
         await().until(() -> steps.contains("nack1"));
         subscriber.onNext(message("3", "b", 0));
     }
