@@ -63,7 +63,8 @@ final class MappingProblems {
                         .ifPresent(annotation -> problems.add("JSON-B ignores Jackson's @"
                                 + annotation.annotationType().getSimpleName() + " and writes " + type.getName() + "."
                                 + property.name + " into the payload as it is. Use @JsonbTransient, @JsonbProperty or"
-                                + " @JsonbTypeSerializer, or provide a PayloadSerializer bean that uses Jackson."));
+                                + " @JsonbTypeSerializer, or add org.eeoutbox:outbox-jackson, a PayloadSerializer that"
+                                + " writes events with Jackson."));
             } else if (!isIgnoredByJackson(property)
                     && !hasGetter(property, properties)
                     && !renamed.contains(property)) {
