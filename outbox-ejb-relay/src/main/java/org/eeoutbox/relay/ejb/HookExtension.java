@@ -101,8 +101,8 @@ public class HookExtension implements Extension {
     }
 
     /** To be called regularly. Returns true once, if it stops waiting for an observer that has begun. */
-    public boolean tick() {
-        List<String> unfinished = start.giveUpIfOverdue(System.nanoTime());
+    public boolean tick(long nanoTime) {
+        List<String> unfinished = start.giveUpIfOverdue(nanoTime);
         if (unfinished.isEmpty() || !isStillStarting()) {
             return false;
         }

@@ -87,7 +87,7 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             startup.replaceIfOverdue(System.nanoTime());
-            if (hooks.tick()) {
+            if (hooks.tick(System.nanoTime())) {
                 running.assumeStarted();
             }
             tasks.get(timer.getInfo()).run();
