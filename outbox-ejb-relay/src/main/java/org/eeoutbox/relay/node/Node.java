@@ -246,7 +246,6 @@ public final class Node {
     /** Stops within {@code outbox.relay.stop-grace}. A further call only waits for the first. */
     public synchronized void stop() {
         if (!stopping) {
-            stopping = true;
             stop(runtime.stopGrace());
         }
     }
@@ -257,6 +256,7 @@ public final class Node {
     }
 
     private void stop(Duration grace, Runnable relaysStopped) {
+        stopping = true;
         Runnable stopRelays = () -> {
             stores.stop(grace);
             relaysStopped.run();
