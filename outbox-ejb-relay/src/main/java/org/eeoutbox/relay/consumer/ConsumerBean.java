@@ -57,7 +57,13 @@ record ConsumerBean(
 
     /** What every call needs to know of the method's declaration, read once. */
     record Traits(
-            String name, boolean idempotent, boolean acksManually, boolean hasFallback, boolean needsTransaction) {}
+            String name, boolean idempotent, boolean acksManually, boolean hasFallback, boolean needsTransaction) {
+
+        /** Whether a call cannot succeed without storing the event's key in the inbox, as a fallback can. */
+        boolean alwaysStoresKey() {
+            return idempotent && !hasFallback;
+        }
+    }
 
     /** An EJB, and a bean that hides its class with {@code @Typed}, is called through one of its types that has the method. */
     static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {

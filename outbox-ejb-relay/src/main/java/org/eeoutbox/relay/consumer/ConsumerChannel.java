@@ -62,6 +62,11 @@ public final class ConsumerChannel {
         return plan.settings();
     }
 
+    /** See {@link ConsumerPlan#concurrency}. */
+    public int concurrency(int localDefault) {
+        return plan.concurrency(localDefault);
+    }
+
     /** Whether its events come from the application's own outbox. */
     public boolean isLocal() {
         return plan.source() == ConsumerPlan.Source.LOCAL;

@@ -47,9 +47,14 @@ public record ConsumerPlan(
         return channels;
     }
 
+    /** The configured concurrency, or else the given default on a local channel, and one on a broker's. */
+    int concurrency(int localDefault) {
+        return settings.concurrency().orElse(source == Source.LOCAL ? localDefault : 1);
+    }
+
     /** How many connections its calls can need at once. A diverted consumer's calls run beside those of the channel. */
     public int connections(int localConcurrency) {
-        int concurrency = settings.concurrency().orElse(source == Source.LOCAL ? localConcurrency : 1);
+        int concurrency = concurrency(localConcurrency);
         int consumers = (int) methods.keySet().stream()
                 .map(ConsumerMethod::consumerName)
                 .distinct()

@@ -103,8 +103,7 @@ public final class TypedConsumer {
 
     /** The same types, each with whether a replay could repeat its effect. */
     public List<Rollouts.Interest> interests() {
-        boolean once = methods.stream()
-                .allMatch(each -> each.traits().idempotent() && !each.traits().hasFallback());
+        boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
         return types().orElse(Set.of(Rollouts.ANY_TYPE)).stream()
                 .map(type -> new Rollouts.Interest(new Rollouts.Events(channel.name(), type), name, once))
                 .toList();
@@ -135,9 +134,7 @@ public final class TypedConsumer {
                 deserialized = deserialized == null ? channel.deserialize(event, tenant) : deserialized;
                 taken = deserialized;
             }
-            if (keyed == calls.size()
-                    && method.traits().idempotent()
-                    && !method.traits().hasFallback()) {
+            if (keyed == calls.size() && method.traits().alwaysStoresKey()) {
                 keyed++;
             }
             calls.add(prepare(method, choice, taken, attempt));
