@@ -4,14 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +26,7 @@ import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
@@ -36,7 +35,6 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.batch.BatchDelivery;
 import org.eeoutbox.relay.delivery.broker.ChannelSubscriber;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
-import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.Recipient;
@@ -47,18 +45,13 @@ import org.eeoutbox.relay.delivery.isolation.CallLimits;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.PoolMeter;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve;
-import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.WorkerThreads;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
-import org.eeoutbox.spi.ShardId;
-import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,13 +69,6 @@ public final class DeliveryEngine {
      */
     public record Defaults(String source, int localConcurrency, Set<String> relayed) {}
 
-    /** The local and parked channels of a listed store. */
-    private record Listed(Store store, Map<String, LocalDestination> destinations) {
-        void close() {
-            destinations.values().forEach(LocalDestination::close);
-        }
-    }
-
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
     /** How long a pause may be delayed, so that the calls that have finished are not repeated after it. */
@@ -95,15 +81,9 @@ public final class DeliveryEngine {
     private final Map<String, Scheduler> schedulers = new HashMap<>();
     private final Map<String, ChannelDeliveries> deliveries = new HashMap<>();
 
-    /** Those of the default store. */
-    private final Map<String, LocalDestination> destinations = new HashMap<>();
-
-    private final Map<String, Listed> listed = new ConcurrentHashMap<>();
     private final List<ChannelSubscriber> subscribers = new CopyOnWriteArrayList<>();
     private final List<CallObserver> observers = new CopyOnWriteArrayList<>();
-    private final List<ServedConsumer> served = new ArrayList<>();
-    private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
-    private final FormerChannels former = new FormerChannels();
+    private final LocalChannels local;
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
     private final NodeRecord record;
@@ -118,33 +98,38 @@ public final class DeliveryEngine {
             LongSupplier nanoClock) {
         this.registry = registry;
         this.routes = new Routes(registry, parking, false, nanoClock);
+        this.local = new LocalChannels(routes, defaults);
         this.threads = threads;
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
-        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true, new CrashGuard(record));
+        CrashGuard crashes = new CrashGuard(record, this::eventName);
+        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true, crashes);
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
             var admission = new CallAdmission(limits, pool, nanoClock);
-            add(
-                    new ChannelDeliveries(channel, routes, judge, observers, this::parked, admission, nanoClock),
-                    limits,
-                    defaults);
+            add(new ChannelDeliveries(channel, routes, judge, observers, local::parked, admission, nanoClock), limits);
         }
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
 
+    private String eventName(Call call) {
+        return requireNonNull(deliveries.get(call.channel()))
+                .channel()
+                .settings()
+                .nameOf(call.event());
+    }
+
     private static CallLimits limitsOf(ConsumerChannel channel, Defaults defaults) {
         ConsumerSettings settings = channel.settings();
-        int concurrency = settings.concurrency().orElse(channel.isLocal() ? defaults.localConcurrency() : 1);
+        int concurrency = channel.concurrency(defaults.localConcurrency());
         boolean diverts = settings.diverts(channel.consumers().size());
         return new CallLimits(concurrency, settings.spareThreads(), settings.slowAfter(), settings.parks(), diverts);
     }
 
-    private void add(ChannelDeliveries events, CallLimits limits, Defaults defaults) {
+    private void add(ChannelDeliveries events, CallLimits limits) {
         String channel = events.channel().name();
         ConsumerSettings settings = events.channel().settings();
-        boolean local = events.channel().isLocal();
         int concurrency = limits.concurrency();
         int apart = limits.diverts() ? events.recipients().size() * limits.mostCalls() : 0;
         StoreGate gate = new StoreGate(settings, clock, routes::forgetIfRetired);
@@ -156,41 +141,7 @@ public final class DeliveryEngine {
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
-        if (local) {
-            var consumers = new LocalDestination.Consumers(
-                    row -> events.local(row, defaults.source()),
-                    events.channel()::whyUnknown,
-                    events::isPaused,
-                    /* batches= */ true,
-                    (row, store) -> false,
-                    // The channel's own rows do not wait for a diverted consumer.
-                    () -> StoppedConsumers.describe(limits.diverts() ? List.of() : events.recipients()));
-            destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
-        }
-        former.add(events, defaults)
-                .forEach((name, consumers) -> destinations.put(
-                        name, new LocalDestination(name, scheduler, gate, consumers, routes.defaultStore())));
-        for (Recipient consumer : events.recipients()) {
-            String own = Parking.channel(channel, consumer.name());
-            // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
-            // taken.
-            if (settings.parks()
-                    || (defaults.relayed().contains(channel)
-                            && !defaults.relayed().contains(own))) {
-                var consumers = new LocalDestination.Consumers(
-                        row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
-                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
-                        consumer::isPaused,
-                        /* batches= */ false,
-                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store),
-                        () -> StoppedConsumers.describe(List.of(consumer)));
-                destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
-                var offered = new ServedConsumer(
-                        channel, consumer.name(), consumer.consumer().isIdempotent());
-                served.add(offered);
-                consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
-            }
-        }
+        local.add(events, scheduler, gate, limits.diverts());
     }
 
     /** Reads the pauses, and records that this node runs. To be called at each heartbeat. Blocks while the database does. */
@@ -216,12 +167,12 @@ public final class DeliveryEngine {
 
     /** The channels in which the consumers have parked under their former names. */
     public Set<String> formerChannels() {
-        return former.names();
+        return local.former().names();
     }
 
     /** Takes those channels over, unless another deployment has the name. Blocks while the database does. */
     public void refreshFormerChannels() {
-        former.refresh(routes.defaultStore());
+        local.former().refresh(routes.defaultStore());
     }
 
     /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
@@ -229,28 +180,9 @@ public final class DeliveryEngine {
         observers.add(observer);
     }
 
-    /** Wakes the relay for a new copy. A listed store may have no relay yet. */
-    private void parked(String store, ShardId shard) {
-        Optional<Map<String, LocalDestination>> ofStore = store.equals(Tenants.DEFAULT_STORE)
-                ? Optional.of(destinations)
-                : Optional.ofNullable(listed.get(store)).map(Listed::destinations);
-        ofStore.ifPresent(all -> requireNonNull(all.get(shard.channel())).stored(shard));
-    }
-
     /** Adds the default store's local channels and those of its parked events to the destinations of the other channels. */
     public Destinations destinations(Destinations brokers) {
-        return join(brokers, destinations);
-    }
-
-    private Destinations join(Destinations brokers, Map<String, LocalDestination> local) {
-        return new Destinations(
-                channel -> local.containsKey(channel)
-                        ? local.get(channel)
-                        : brokers.byChannel().apply(channel),
-                List.copyOf(served),
-                Map.copyOf(types),
-                former.names(),
-                event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
+        return local.destinations(brokers);
     }
 
     /**
@@ -258,24 +190,12 @@ public final class DeliveryEngine {
      * listed store of that name, and does not block.
      */
     public Destinations destinations(Destinations brokers, Store store) {
-        if (store.name().equals(Tenants.DEFAULT_STORE)) {
-            return destinations(brokers);
-        }
-        StoreHandle tables = routes.tablesOf(store);
-        Map<String, LocalDestination> own = new HashMap<>();
-        destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
-        Listed added = new Listed(store, Map.copyOf(own));
-        Optional.ofNullable(listed.put(store.name(), added)).ifPresent(Listed::close);
-        return join(brokers, added.destinations());
+        return local.destinations(brokers, store);
     }
 
     /** Releases the channels of a listed store whose relay has stopped, and interrupts the calls that it has left behind. */
     public void forget(Store store) {
-        Listed known = listed.get(store.name());
-        if (known != null && known.store().equals(store) && listed.remove(store.name(), known)) {
-            known.close();
-            routes.forget(store);
-        }
+        local.forget(store);
     }
 
     /** Feeds a channel's consumers from a connector's stream. */

@@ -172,19 +172,24 @@ public final class Recipient {
             return waits && judge.isStopping() ? CallVerdict.ABANDONED : refusal;
         }
         try {
-            entry.calling();
-            CallVerdict verdict = guarded(selection, () -> callMethods(selection, route, turn, watch, lateFailure));
+            CallVerdict verdict =
+                    guarded(selection, entry, () -> callMethods(selection, route, turn, watch, lateFailure));
             return judged(verdict, turn, entry, route, attempt);
         } finally {
             turn.leave();
         }
     }
 
-    private CallVerdict guarded(TypedConsumer.Selection selection, Supplier<CallVerdict> calls) {
+    /** An event that the guard postpones has had no call. One that it fails has had several, before the restart. */
+    private CallVerdict guarded(TypedConsumer.Selection selection, Entry entry, Supplier<CallVerdict> calls) {
         boolean quarantines = hold != null || consumer.channel().isLocal();
-        return judge.crashes()
-                .run(selection.calls().get(0), quarantines, () -> paused || judge.isStopping(), calls)
-                .orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
+        Optional<CallVerdict> verdict = judge.crashes()
+                .run(selection.calls().get(0), quarantines, () -> paused || judge.isStopping(), () -> {
+                    entry.calling();
+                    return calls.get();
+                });
+        verdict.ifPresent(any -> entry.calling());
+        return verdict.orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
     }
 
     private CallVerdict judged(CallVerdict verdict, ConsumerTurn turn, Entry entry, Route route, Attempt attempt) {

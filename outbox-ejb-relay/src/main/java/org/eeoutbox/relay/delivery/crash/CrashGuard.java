@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import static org.eeoutbox.relay.delivery.crash.NodeRecord.attempt;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
@@ -16,11 +15,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Timestamps;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.crash.ExclusiveCalls.Ticket;
@@ -40,26 +41,35 @@ public final class CrashGuard {
     private static final int FAILS_AFTER = 3;
 
     private final NodeRecord node;
+    private final Function<Call, String> eventName;
 
     private final ExclusiveCalls calls;
     private final Map<List<String>, Long> firstCalls = new ConcurrentHashMap<>();
     private final Set<UUID> failed = ConcurrentHashMap.newKeySet();
 
-    public CrashGuard(NodeRecord node) {
+    /** The calls that have yet to run alone. They are recorded even if their turn comes after the probation. */
+    private final Set<UUID> suspects = ConcurrentHashMap.newKeySet();
+
+    /** The function names a call's event in the log. */
+    public CrashGuard(NodeRecord node, Function<Call, String> eventName) {
         this.node = node;
+        this.eventName = eventName;
 
         this.calls = new ExclusiveCalls(node.clock);
     }
 
     /** One that records nothing. */
     public static CrashGuard none() {
-        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0));
+        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Call::eventId);
     }
 
     /** Whether a call with an event would be recorded, which keeps it out of batches. */
     public boolean records(String channel, String consumer, Envelope event) {
         if (node.journalIfUnclean() == null) {
             return false;
+        }
+        if (!suspects.isEmpty() && suspects.contains(keyOf(channel, consumer, event))) {
+            return true;
         }
         long now = node.clock.getAsLong();
         long first = firstCalls.computeIfAbsent(List.of(channel, consumer), any -> now);
@@ -71,7 +81,7 @@ public final class CrashGuard {
         try {
             return event.metadata()
                     .attribute("time")
-                    .map(Instant::parse)
+                    .map(Timestamps::parse)
                     .filter(node::wasRunningAt)
                     .isPresent();
         } catch (DateTimeParseException e) {
@@ -87,7 +97,7 @@ public final class CrashGuard {
     }
 
     /**
-     * Makes a consumer's calls with one event, or fails the event instead. Empty if a wait was cancelled.
+     * Makes a consumer's calls with one event, or fails the event instead. Empty if a wait was cancelled, or if the event has to come again later.
      *
      * @param call the first of them
      * @param quarantines whether a permanent failure leads to quarantine, so that only an operator would have the event tried again
@@ -120,9 +130,13 @@ public final class CrashGuard {
             return Optional.of(failure(call));
         }
         boolean alone = crashes >= ALONE_AFTER;
+        if (alone) {
+            suspects.add(key);
+        }
         // A crash beside other calls is no evidence against this one.
         Ticket ticket = new Ticket(alone, () -> end(journal, key));
         return inTurn(ticket, cancelled, () -> {
+            suspects.remove(key);
             if (crashes > 0) {
                 log(ConsumerLog.CALL_NEVER_ENDED, call, alone ? "alone, and the node's other calls wait" : "again");
             }
@@ -149,8 +163,8 @@ public final class CrashGuard {
         }
     }
 
-    private static void log(ConsumerLog message, Call call, String consequence) {
-        message.log(null, call.consumer(), call.method(), call.eventId(), call.channel(), consequence);
+    private void log(ConsumerLog message, Call call, String consequence) {
+        message.log(null, call.consumer(), call.method(), eventName.apply(call), call.channel(), consequence);
     }
 
     private static CallVerdict failure(Call call) {
@@ -162,14 +176,17 @@ public final class CrashGuard {
                                 + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you republish the event."));
     }
 
-    /** The same for an event and its parked copy. Another producer's event may lack an id. */
     private static UUID keyOf(Call call) {
-        EventMetadata event = call.event().metadata();
+        return keyOf(call.channel(), call.consumer(), call.event());
+    }
+
+    /** The same for an event and its parked copy. Another producer's event may lack an id. */
+    private static UUID keyOf(String channel, String consumer, Envelope envelope) {
+        EventMetadata event = envelope.metadata();
         String id = event.attribute("id")
-                .orElseGet(() -> Integer.toString(Arrays.deepHashCode(
-                        new Object[] {requireNonNullElse(call.event().payload(), "")})));
-        String name = String.join(
-                "\n", call.channel(), call.consumer(), event.tenant().orElse(""), id);
+                .orElseGet(() -> Integer.toString(
+                        Arrays.deepHashCode(new Object[] {requireNonNullElse(envelope.payload(), "")})));
+        String name = String.join("\n", channel, consumer, event.tenant().orElse(""), id);
         return UUID.nameUUIDFromBytes(name.getBytes(UTF_8));
     }
 }

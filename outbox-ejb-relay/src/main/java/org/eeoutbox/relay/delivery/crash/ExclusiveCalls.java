@@ -1,24 +1,27 @@
 package org.eeoutbox.relay.delivery.crash;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** A fair read-write lock for a node's calls, which a call holds for at most a minute, so that one that hangs cannot stop the node. Thread-safe. */
+/**
+ * A read-write lock for a node's calls. So that calls that hang cannot stop the node, each holds it for at most a minute, and after a slow
+ * exclusive call the others get as much time again, up to a minute. Thread-safe.
+ */
 final class ExclusiveCalls {
 
     static final Duration LONGEST_HOLD = Duration.ofMinutes(1);
 
+    private static final Duration SLOW_HOLD = Duration.ofSeconds(1);
     private static final long POLL_MILLIS = 50;
 
-    /** One call's place in the queue. */
+    /** One call's request for the lock. */
     static final class Ticket {
         private final boolean alone;
         private final Runnable overtaken;
-        private boolean running;
-        private long since;
 
         /** {@code overtaken} runs before another call begins beside one that should be alone, and may block. */
         Ticket(boolean alone, Runnable overtaken) {
@@ -28,47 +31,82 @@ final class ExclusiveCalls {
     }
 
     private final LongSupplier clock;
-    private final List<Ticket> queue = new ArrayList<>();
+    private final Map<Ticket, Long> runningSince = new HashMap<>();
+
+    /** The call that runs alone, or waits for the running ones in order to. */
+    private @Nullable Ticket exclusive;
+
+    private long exclusiveSince;
+    private long sharedUntil;
 
     ExclusiveCalls(LongSupplier nanoClock) {
         this.clock = nanoClock;
+        this.sharedUntil = nanoClock.getAsLong();
     }
 
-    /** Waits until the call may begin, and returns false if it was cancelled first. {@link #leave} must follow in both cases. */
+    /**
+     * Waits until the call may begin. Returns false if it was cancelled first, or should run alone while it is the turn of the others, which
+     * need its thread. {@link #leave} must follow in every case.
+     */
     synchronized boolean enter(Ticket ticket, BooleanSupplier cancelled) {
-        queue.add(ticket);
+        if (!await(this::isShared, cancelled)) {
+            return false;
+        }
+        if (ticket.alone) {
+            long now = clock.getAsLong();
+            if (now - sharedUntil < 0) {
+                return false;
+            }
+            exclusive = ticket;
+            exclusiveSince = now;
+            if (!await(() -> runningSince.keySet().stream().allMatch(this::isOverdue), cancelled)) {
+                return false;
+            }
+        }
+        runningSince.put(ticket, clock.getAsLong());
+        return true;
+    }
+
+    private boolean await(BooleanSupplier condition, BooleanSupplier cancelled) {
         try {
-            while (isBlocked(ticket)) {
+            while (!condition.getAsBoolean()) {
                 if (cancelled.getAsBoolean()) {
                     return false;
                 }
                 wait(POLL_MILLIS);
             }
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
-        ticket.running = true;
-        ticket.since = clock.getAsLong();
-        return true;
     }
 
-    private boolean isBlocked(Ticket ticket) {
-        for (Ticket earlier : List.copyOf(queue.subList(0, queue.indexOf(ticket)))) {
-            if (earlier.running && clock.getAsLong() - earlier.since >= LONGEST_HOLD.toNanos()) {
-                queue.remove(earlier);
-                if (earlier.alone) {
-                    earlier.overtaken.run();
-                }
-            } else if (earlier.alone || ticket.alone) {
-                return true;
-            }
+    /** First takes the lock from an exclusive call that is overdue. */
+    private boolean isShared() {
+        Ticket holder = exclusive;
+        if (holder != null && isOverdue(holder)) {
+            holder.overtaken.run();
+            leave(holder);
         }
-        return false;
+        return exclusive == null;
+    }
+
+    private boolean isOverdue(Ticket ticket) {
+        Long since = runningSince.get(ticket);
+        return since != null && clock.getAsLong() - since >= LONGEST_HOLD.toNanos();
     }
 
     synchronized void leave(Ticket ticket) {
-        queue.remove(ticket);
+        runningSince.remove(ticket);
+        if (ticket.equals(exclusive)) {
+            exclusive = null;
+            long now = clock.getAsLong();
+            long held = now - exclusiveSince;
+            if (held >= SLOW_HOLD.toNanos()) {
+                sharedUntil = now + Math.min(held, LONGEST_HOLD.toNanos());
+            }
+        }
         notifyAll();
     }
 }

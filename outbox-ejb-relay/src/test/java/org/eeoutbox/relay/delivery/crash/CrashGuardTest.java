@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -39,7 +42,7 @@ class CrashGuardTest {
     private final class Jvm implements CallJournal {
         final NodeRecord record =
                 new NodeRecord(UUID.randomUUID(), () -> Optional.of(this), Set.of("orders"), clock::get);
-        final CrashGuard guard = new CrashGuard(record);
+        final CrashGuard guard = new CrashGuard(record, Call::eventId);
         final AtomicInteger statements = new AtomicInteger();
         volatile boolean cut;
 
@@ -204,6 +207,97 @@ class CrashGuardTest {
         });
 
         assertThat(new Jvm().delivers("hanging")).isTrue();
+    }
+
+    @Test
+    void afterASlowSuspectOtherCallsGetAsMuchTimeBeforeTheNext() {
+        Duration slow = Duration.ofSeconds(40);
+        crash("first", 3);
+        crash("second", 2);
+        Jvm jvm = new Jvm();
+        Call second = event("second", START);
+        clock.addAndGet(Duration.ofSeconds(7).toNanos());
+
+        jvm.call("first", () -> clock.addAndGet(slow.toNanos()));
+        clock.addAndGet(slow.toNanos() - 1);
+
+        assertThat(jvm.guard.run(second, true, () -> true, () -> CallVerdict.DONE))
+                .isEmpty();
+        assertThat(jvm.delivers("sound")).isTrue();
+        clock.incrementAndGet();
+        assertThat(jvm.guard.run(second, true, () -> true, () -> CallVerdict.DONE))
+                .isPresent();
+    }
+
+    @Test
+    void suspectsThatHangDoNotHoldUpASoundEventOneAfterAnother() {
+        crash("first", 3);
+        crash("second", 2);
+        Jvm jvm = new Jvm();
+        AtomicBoolean waiting = new AtomicBoolean();
+        CompletableFuture<CallVerdict> hanging = new CompletableFuture<>();
+        BooleanSupplier neverCancelled = () -> {
+            waiting.set(true);
+            return false;
+        };
+
+        jvm.call("first", () -> {
+            Future<?> second =
+                    threads.submit(() -> jvm.guard.run(event("second", START), true, neverCancelled, hanging::join));
+            await().untilTrue(waiting);
+            clock.addAndGet(ExclusiveCalls.LONGEST_HOLD.toNanos());
+
+            Optional<String> sound = jvm.guard.unrecorded(() -> true, () -> "sound");
+
+            hanging.complete(CallVerdict.DONE);
+            assertThat(sound).isPresent();
+            assertThat(second)
+                    .as("it gives up its thread")
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(Optional.empty());
+        });
+    }
+
+    @Test
+    void aSuspectWhoseTurnComesAfterTheProbationIsStillFound() {
+        crash("slow", 3);
+        crash("poison", 2);
+        Jvm jvm = new Jvm();
+        jvm.call("slow", () -> clock.addAndGet(Duration.ofMinutes(1).toNanos()));
+        assertThat(jvm.guard.run(event("poison", START), true, () -> false, () -> CallVerdict.DONE))
+                .isEmpty();
+        jvm.heartbeatAfter(NodeRecord.PROBATION);
+        assertThat(jvm.guard.records("orders", "billing", event("slow", START).event()))
+                .isFalse();
+
+        jvm.call("poison", jvm::die);
+
+        assertThat(new Jvm().delivers("poison")).isFalse();
+    }
+
+    @Test
+    void quickSuspectsRunOneAfterAnother() {
+        crash("first", 3);
+        crash("second", 2);
+        Jvm jvm = new Jvm();
+
+        jvm.call("first", () -> clock.addAndGet(Duration.ofMillis(20).toNanos()));
+
+        assertThat(jvm.delivers("second")).isTrue();
+    }
+
+    @Test
+    void aSuspectDoesNotWaitForACallThatHangs() {
+        crash("suspect", 3);
+        Jvm jvm = new Jvm();
+
+        jvm.call("hanging", () -> {
+            clock.addAndGet(ExclusiveCalls.LONGEST_HOLD.toNanos());
+
+            assertThat(jvm.guard.run(event("suspect", START), true, () -> true, () -> CallVerdict.DONE))
+                    .isPresent();
+            assertThat(rows).as("the hanging call stays recorded").hasSize(1);
+        });
     }
 
     @Test

@@ -92,7 +92,8 @@ class CrashLoopIT {
                     .hasSize(SOUND + 1)
                     .doesNotHaveDuplicates();
             assertThat(Files.readString(folder.resolve("log")))
-                    .contains("OUTBOX-392", "It is called alone", "OUTBOX-393");
+                    .contains("OUTBOX-392", "It is called alone")
+                    .containsPattern("OUTBOX-393.* processes event \\S+ \\(.+\\) of channel");
             assertThat(database.strings("SELECT consumers FROM outbox_node"))
                     .as("only a crash leaves a row")
                     .hasSize(crashes);

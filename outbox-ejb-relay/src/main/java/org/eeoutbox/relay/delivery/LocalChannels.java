@@ -1,0 +1,141 @@
+package org.eeoutbox.relay.delivery;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.tenant.Store;
+import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
+import org.eeoutbox.relay.delivery.call.CopyDelivery;
+import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.local.LocalDestination;
+import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.StoreGate;
+import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.relay.delivery.schedule.Scheduler;
+import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
+import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.Tenants;
+
+/**
+ * The relay's destinations that lead to this node's consumers, in every store: the local channels, and each consumer's own for its parked
+ * events. Thread-safe once the channels have been added.
+ */
+final class LocalChannels {
+
+    /** The local and parked channels of a listed store. */
+    private record Listed(Store store, Map<String, LocalDestination> destinations) {
+        void close() {
+            destinations.values().forEach(LocalDestination::close);
+        }
+    }
+
+    private final Routes routes;
+    private final DeliveryEngine.Defaults defaults;
+
+    /** Those of the default store. */
+    private final Map<String, LocalDestination> destinations = new HashMap<>();
+
+    private final Map<String, Listed> listed = new ConcurrentHashMap<>();
+    private final List<ServedConsumer> served = new ArrayList<>();
+    private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
+    private final FormerChannels former = new FormerChannels();
+
+    LocalChannels(Routes routes, DeliveryEngine.Defaults defaults) {
+        this.routes = routes;
+        this.defaults = defaults;
+    }
+
+    FormerChannels former() {
+        return former;
+    }
+
+    void add(ChannelDeliveries events, Scheduler scheduler, StoreGate gate, boolean diverts) {
+        String channel = events.channel().name();
+        if (events.channel().isLocal()) {
+            var consumers = new LocalDestination.Consumers(
+                    row -> events.local(row, defaults.source()),
+                    events.channel()::whyUnknown,
+                    events::isPaused,
+                    /* batches= */ true,
+                    (row, store) -> false,
+                    // The channel's own rows do not wait for a diverted consumer.
+                    () -> StoppedConsumers.describe(diverts ? List.of() : events.recipients()));
+            destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
+        }
+        former.add(events, defaults)
+                .forEach((name, consumers) -> destinations.put(
+                        name, new LocalDestination(name, scheduler, gate, consumers, routes.defaultStore())));
+        for (Recipient consumer : events.recipients()) {
+            String own = Parking.channel(channel, consumer.name());
+            // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
+            // taken.
+            if (events.channel().settings().parks()
+                    || (defaults.relayed().contains(channel)
+                            && !defaults.relayed().contains(own))) {
+                var consumers = new LocalDestination.Consumers(
+                        row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
+                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
+                        consumer::isPaused,
+                        /* batches= */ false,
+                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store),
+                        () -> StoppedConsumers.describe(List.of(consumer)));
+                destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
+                var offered = new ServedConsumer(
+                        channel, consumer.name(), consumer.consumer().isIdempotent());
+                served.add(offered);
+                consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
+            }
+        }
+    }
+
+    /** Wakes the relay for a new copy. A listed store may have no relay yet. */
+    void parked(String store, ShardId shard) {
+        Optional<Map<String, LocalDestination>> ofStore = store.equals(Tenants.DEFAULT_STORE)
+                ? Optional.of(destinations)
+                : Optional.ofNullable(listed.get(store)).map(Listed::destinations);
+        ofStore.ifPresent(all -> requireNonNull(all.get(shard.channel())).stored(shard));
+    }
+
+    Destinations destinations(Destinations brokers) {
+        return join(brokers, destinations);
+    }
+
+    private Destinations join(Destinations brokers, Map<String, LocalDestination> local) {
+        return new Destinations(
+                channel -> local.containsKey(channel)
+                        ? local.get(channel)
+                        : brokers.byChannel().apply(channel),
+                List.copyOf(served),
+                Map.copyOf(types),
+                former.names(),
+                event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
+    }
+
+    Destinations destinations(Destinations brokers, Store store) {
+        if (store.name().equals(Tenants.DEFAULT_STORE)) {
+            return destinations(brokers);
+        }
+        StoreHandle tables = routes.tablesOf(store);
+        Map<String, LocalDestination> own = new HashMap<>();
+        destinations.forEach((channel, sibling) -> own.put(channel, sibling.in(tables)));
+        Listed added = new Listed(store, Map.copyOf(own));
+        Optional.ofNullable(listed.put(store.name(), added)).ifPresent(Listed::close);
+        return join(brokers, added.destinations());
+    }
+
+    void forget(Store store) {
+        Listed known = listed.get(store.name());
+        if (known != null && known.store().equals(store) && listed.remove(store.name(), known)) {
+            known.close();
+            routes.forget(store);
+        }
+    }
+}
