@@ -214,6 +214,14 @@ abstract class IncidentContract extends StackTraceContract {
     }
 
     @Test
+    void aRetryNamesAnOpenCircuitBreaker() throws SQLException {
+        tables.retry(Event.unordered("a"), LATER, 1);
+        tables.execute("UPDATE outbox_waiting SET error_kind = 'circuit-open'");
+
+        assertThat(operations.retry(ORDERS, WHY).explanation()).contains("now: 1.", "open circuit breaker");
+    }
+
+    @Test
     void aRetrySparesAnEventThatWasReservedAfterItWasListed() throws SQLException {
         tables.retry(Event.unordered("a"), LATER, 1);
         DataSource racing = BeforeStatement.watching(

@@ -112,7 +112,9 @@ public final class BatchDelivery implements Batcher {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (Recipient consumer : consumers) {
-            if (consumer.isBypassed(tenant) || channel.isPaused()) {
+            if (consumer.isBypassed(tenant)
+                    || channel.isPaused()
+                    || channel.judge().crashes().holdsCalls()) {
                 continue;
             }
             ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);

@@ -163,6 +163,10 @@ public final class Recipient {
         if (late.isPresent()) {
             return late.get();
         }
+        if (!paused && !judge.isStopping() && judge.crashes().holdsCalls()) {
+            watch.defer(() -> paused || judge.isStopping() || !judge.crashes().holdsCalls());
+            return CallVerdict.NotCalled.DEFERRED;
+        }
         CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.enter(attempt.last());
         if (refusal == CallVerdict.NotCalled.DEFERRED) {
             watch.defer(() -> paused || judge.isStopping() || turn.isWaitOver());

@@ -63,6 +63,11 @@ public final class CrashGuard {
         return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Call::eventId);
     }
 
+    /** Whether a call runs alone. Others should then wait without a thread, or they would count as slow. Does not block. */
+    public boolean holdsCalls() {
+        return calls.isHeld();
+    }
+
     /** Whether a call with an event would be recorded, which keeps it out of batches. */
     public boolean records(String channel, String consumer, Envelope event) {
         if (node.journalIfUnclean() == null) {
@@ -93,7 +98,7 @@ public final class CrashGuard {
     public <T> Optional<T> unrecorded(BooleanSupplier cancelled, Supplier<T> work) {
         return node.journalIfUnclean() == null
                 ? Optional.of(work.get())
-                : inTurn(new Ticket(false, () -> {}), cancelled, work);
+                : inTurn(new Ticket(false, () -> {}, () -> {}), cancelled, work);
     }
 
     /**
@@ -133,12 +138,13 @@ public final class CrashGuard {
         if (alone) {
             suspects.add(key);
         }
+        Runnable announce = () -> log(ConsumerLog.CALL_NEVER_ENDED, call, "alone, and the node's other calls wait");
         // A crash beside other calls is no evidence against this one.
-        Ticket ticket = new Ticket(alone, () -> end(journal, key));
+        Ticket ticket = new Ticket(alone, announce, () -> end(journal, key));
         return inTurn(ticket, cancelled, () -> {
             suspects.remove(key);
-            if (crashes > 0) {
-                log(ConsumerLog.CALL_NEVER_ENDED, call, alone ? "alone, and the node's other calls wait" : "again");
+            if (crashes > 0 && !alone) {
+                log(ConsumerLog.CALL_NEVER_ENDED, call, "again");
             }
             attempt(() -> journal.begin(key, node.id, crashes));
             try {

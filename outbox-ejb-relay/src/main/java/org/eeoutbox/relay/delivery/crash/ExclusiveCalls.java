@@ -21,11 +21,18 @@ final class ExclusiveCalls {
     /** One call's request for the lock. */
     static final class Ticket {
         private final boolean alone;
+        private final Runnable acquired;
         private final Runnable overtaken;
 
-        /** {@code overtaken} runs before another call begins beside one that should be alone, and may block. */
-        Ticket(boolean alone, Runnable overtaken) {
+        /**
+         * The actions are only for a call that runs alone.
+         *
+         * @param acquired runs when the other calls begin to wait
+         * @param overtaken runs before another call begins beside it, and may block
+         */
+        Ticket(boolean alone, Runnable acquired, Runnable overtaken) {
             this.alone = alone;
+            this.acquired = acquired;
             this.overtaken = overtaken;
         }
     }
@@ -34,7 +41,10 @@ final class ExclusiveCalls {
     private final Map<Ticket, Long> runningSince = new HashMap<>();
 
     /** The call that runs alone, or waits for the running ones in order to. */
-    private @Nullable Ticket exclusive;
+    private volatile @Nullable Ticket exclusive;
+
+    /** When its wait, or else its call, will be overdue. */
+    private volatile long heldUntil;
 
     private long exclusiveSince;
     private long sharedUntil;
@@ -57,14 +67,22 @@ final class ExclusiveCalls {
             if (now - sharedUntil < 0) {
                 return false;
             }
+            heldUntil = now + LONGEST_HOLD.toNanos();
             exclusive = ticket;
             exclusiveSince = now;
+            ticket.acquired.run();
             if (!await(() -> runningSince.keySet().stream().allMatch(this::isOverdue), cancelled)) {
                 return false;
             }
+            heldUntil = clock.getAsLong() + LONGEST_HOLD.toNanos();
         }
         runningSince.put(ticket, clock.getAsLong());
         return true;
+    }
+
+    /** Whether {@link #enter} would wait for an exclusive call. Does not block. */
+    boolean isHeld() {
+        return exclusive != null && clock.getAsLong() - heldUntil < 0;
     }
 
     private boolean await(BooleanSupplier condition, BooleanSupplier cancelled) {

@@ -186,7 +186,7 @@ public final class LocalDestination implements Destination {
     private String progressOfCall(OutboxEvent event) {
         Job job = sends.get(event.id());
         if (job != null && shared.scheduler().isDeferred(job)) {
-            return "It is next, and waits because its consumer's calls are slow or failing.";
+            return "It is next, and waits because other calls are slow or failing.";
         }
         return Optional.ofNullable(job)
                 .flatMap(shared.scheduler()::progress)

@@ -1,10 +1,12 @@
 package org.eeoutbox.relay.delivery.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,7 @@ import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -276,6 +279,77 @@ class CrashGuardTest {
     }
 
     @Test
+    void aCallThatThrowsHasEnded() {
+        crash("any", 1);
+        Runnable failing = () -> {
+            throw new IllegalStateException();
+        };
+
+        assertThatIllegalStateException().isThrownBy(() -> new Jvm().call("failing", failing));
+
+        assertThat(rows).isEmpty();
+    }
+
+    @Test
+    void anInterruptedCallDoesNotBeginBesideASuspect() {
+        crash("suspect", 3);
+        Jvm jvm = new Jvm();
+
+        jvm.call("suspect", () -> {
+            Thread.currentThread().interrupt();
+            Optional<String> result = jvm.guard.unrecorded(() -> false, () -> "batch");
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(result).isEmpty();
+        });
+    }
+
+    @Test
+    void eventsWithoutAnIdAreToldApartByTheirPayloads() {
+        for (int i = 0; i < 4; i++) {
+            Jvm jvm = new Jvm();
+            jvm.call(event(Map.of(), new byte[] {1}), true, jvm::die);
+        }
+        Jvm next = new Jvm();
+
+        assertThat(next.call(event(Map.of(), new byte[] {2}), true, () -> {})).isEqualTo(CallVerdict.DONE);
+        assertThat(next.call(event(Map.of(), new byte[] {1}), true, () -> {})).isInstanceOf(CallVerdict.Failure.class);
+    }
+
+    @Test
+    void callsAreHeldUntilASuspectEndsOrIsOverdue() {
+        crash("quick", 3);
+        crash("hanging", 2);
+        Jvm jvm = new Jvm();
+
+        jvm.call("quick", () -> assertThat(jvm.guard.holdsCalls()).isTrue());
+        assertThat(jvm.guard.holdsCalls()).isFalse();
+
+        jvm.call("hanging", () -> {
+            clock.addAndGet(ExclusiveCalls.LONGEST_HOLD.toNanos() - 1);
+            assertThat(jvm.guard.holdsCalls()).isTrue();
+            clock.incrementAndGet();
+            assertThat(jvm.guard.holdsCalls()).isFalse();
+        });
+    }
+
+    @Test
+    void theLogNamesOnlyEventsThatHaveMetACrash() {
+        crash("suspect", 3);
+        crash("bystander", 1);
+        Jvm jvm = new Jvm();
+
+        try (TestLog log = new TestLog()) {
+            List.of("sound", "bystander", "suspect").forEach(id -> jvm.call(id, () -> {}));
+
+            assertThat(log.lines("OUTBOX-392"))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("event bystander", "called again"),
+                            line -> assertThat(line).contains("event suspect", "called alone"));
+        }
+    }
+
+    @Test
     void quickSuspectsRunOneAfterAnother() {
         crash("first", 3);
         crash("second", 2);
@@ -361,12 +435,16 @@ class CrashGuardTest {
     }
 
     private static Call event(String id, Instant time) {
-        var metadata = new RecordMetadata(Map.of("id", id, "time", time.toString()), Map.of(), Map.of());
+        return event(Map.of("id", id, "time", time.toString()), null);
+    }
+
+    private static Call event(Map<String, String> attributes, byte[] payload) {
+        var metadata = new RecordMetadata(attributes, Map.of(), Map.of());
         return new Call(
                 "orders",
                 "billing",
                 "Billing.on",
-                new Envelope(metadata, null),
+                new Envelope(metadata, payload),
                 new CallOutcome(Runnable.class.getMethods()[0]),
                 tenant -> Optional.empty());
     }
