@@ -232,7 +232,7 @@ class KafkaParkingIT {
         try (Browser browser = new Browser()) {
             browser.logIn(console, "admin", Client.PASSWORD);
             assertThat(browser.text("main"))
-                    .contains("The consumers of refunds are stalled", "refund-7", "on-failure=park")
+                    .contains("Consumers of refunds are stalled", "refund-7", "on-failure=park")
                     .containsPattern("refunds\\s+stalled on this node")
                     .doesNotContain("No event is late", "s3cret");
             browser.check("stalled-consumer");

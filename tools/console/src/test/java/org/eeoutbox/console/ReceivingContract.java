@@ -168,7 +168,7 @@ abstract class ReceivingContract {
             assertThat(health(channel)).startsWith("not receiving since 2").containsPattern(cause);
             assertThat(incoming(channel).getString("state")).isEqualTo("not_receiving");
             assertThat(row(channel)).startsWith(channel + " not receiving 2").containsPattern(cause);
-            assertThat(admin.get("").text()).contains("The consumers of " + channel + " are stalled");
+            assertThat(admin.get("").text()).contains("Consumers of " + channel + " are stalled");
         });
         assertThat(anonymous.get("/health").body()).doesNotContain("secret");
         assertThat(status("/health/live")).isEqualTo("UP");
@@ -183,7 +183,7 @@ abstract class ReceivingContract {
             assertThat(health(channel)).startsWith("receiving since 2");
             assertThat(incoming(channel).getString("state")).isEqualTo("receiving");
             assertThat(row(channel)).startsWith(channel + " receiving 2");
-            assertThat(admin.get("").text()).doesNotContain("The consumers of " + channel + " are stalled");
+            assertThat(admin.get("").text()).doesNotContain("Consumers of " + channel + " are stalled");
         });
     }
 
