@@ -79,13 +79,22 @@ abstract class ServerContract {
 
     @Test
     void jpqlReadsAPendingEvent() throws Exception {
+        await().atMost(Backends.TIMEOUT).until(() -> setAuditsPausedSince("now()"));
         Instant before = Instant.now();
         send("POST", "audits", 204);
 
         List<String> row = send("GET", "audits", 200).lines().toList();
+        setAuditsPausedSince("NULL");
 
         assertThat(row).startsWith("audit.opened", "1", "{\"name\":\"yearly\"}");
         assertThat(Instant.parse(row.get(3))).isBetween(before, Instant.now());
+    }
+
+    /** Returns whether the relay has registered the channel. */
+    private boolean setAuditsPausedSince(String sql) throws SQLException {
+        return !backends.numbers(
+                        "UPDATE outbox_channel SET paused_since = " + sql + " WHERE channel = 'audits' RETURNING 1")
+                .isEmpty();
     }
 
     @Test

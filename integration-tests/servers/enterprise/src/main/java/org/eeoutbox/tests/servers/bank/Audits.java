@@ -12,20 +12,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.jpa.EventRow;
 
-/** An event that stays pending, because its consumer waits, until it has been read with JPQL. */
+/** An event that is read with JPQL while its channel is paused. */
 @ApplicationScoped
 @Path("audits")
 public class Audits {
     @Outboxed(aggregate = "audit", type = "audit.opened", channel = "audits")
     public record Opened(@AggregateId String name) {}
-
-    private final CountDownLatch read = new CountDownLatch(1);
 
     @PersistenceContext
     EntityManager em;
@@ -43,26 +40,21 @@ public class Audits {
     @GET
     @Produces("text/plain")
     public String pending() {
-        try {
-            UUID id = em.createQuery("SELECT e FROM OutboxEventRow e WHERE e.channel = 'audits'", EventRow.class)
-                    .getSingleResult()
-                    .getId();
-            EventRow row = em.createQuery("SELECT e FROM OutboxEventRow e WHERE e.id = :id", EventRow.class)
-                    .setParameter("id", id)
-                    .getSingleResult();
-            return String.join(
-                    "\n",
-                    row.getType(),
-                    String.valueOf(row.getSequence()),
-                    new String(row.getPayload(), StandardCharsets.UTF_8),
-                    row.getOccurredAt().toInstant().toString());
-        } finally {
-            read.countDown();
-        }
+
+        UUID id = em.createQuery("SELECT e FROM OutboxEventRow e WHERE e.channel = 'audits'", EventRow.class)
+                .getSingleResult()
+                .getId();
+        EventRow row = em.createQuery("SELECT e FROM OutboxEventRow e WHERE e.id = :id", EventRow.class)
+                .setParameter("id", id)
+                .getSingleResult();
+        return String.join(
+                "\n",
+                row.getType(),
+                String.valueOf(row.getSequence()),
+                new String(row.getPayload(), StandardCharsets.UTF_8),
+                row.getOccurredAt().toInstant().toString());
     }
 
     @Incoming("audits")
-    public void on(Opened event) throws InterruptedException {
-        read.await();
-    }
+    public void on(Opened event) {}
 }
