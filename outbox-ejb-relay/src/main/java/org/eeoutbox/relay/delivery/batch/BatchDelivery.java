@@ -112,9 +112,10 @@ public final class BatchDelivery implements Batcher {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (Recipient consumer : consumers) {
-            if (consumer.isBypassed(tenant)
-                    || channel.isPaused()
-                    || channel.judge().crashes().holdsCalls()) {
+            if (channel.judge().crashes().holdsCalls()) {
+                continue; // Its events wait as single calls, without a thread.
+            }
+            if (consumer.isBypassed(tenant) || channel.isPaused()) {
                 continue;
             }
             ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);
