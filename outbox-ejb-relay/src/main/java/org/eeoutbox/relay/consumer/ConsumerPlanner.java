@@ -70,7 +70,7 @@ public final class ConsumerPlanner {
             ConsumerPlan plan = new ConsumerPlan(
                     source,
                     settings,
-                    new RetrySettings(config, facts).read(channel),
+                    new RetrySettings(config, facts).read(channel, source == Source.LOCAL || settings.parks()),
                     Collections.unmodifiableMap(methods),
                     name.map(each -> reader.read(each, settings)));
             plan.subscription().ifPresent(incoming -> check(incoming, settings));

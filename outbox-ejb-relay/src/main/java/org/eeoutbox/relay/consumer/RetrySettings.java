@@ -21,6 +21,7 @@ import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
@@ -61,6 +62,18 @@ public final class RetrySettings {
                 reader.get(Setting.ATTEMPTS_MAX_DELAY).durationFrom(minDelay));
     }
 
+    /** What applies to a consumer without any {@code outbox.consumer.*} key. */
+    private RelayConfig.Retry defaultAttempts(boolean retriesInDatabase) {
+        RelayConfig.Retry application = ofApplication(reader);
+        SettingValue ofConsumers = reader.get(Setting.CONSUMER_ATTEMPTS_MAX, Setting.ALL_CHANNELS);
+        if (!retriesInDatabase
+                || reader.get(Setting.ATTEMPTS_MAX).isSet()
+                || ofConsumers.text().isEmpty()) {
+            return application;
+        }
+        return new RelayConfig.Retry(ofConsumers.number(), application.minDelay(), application.maxDelay());
+    }
+
     private RelayConfig.Retry attempts(String scope, RelayConfig.Retry fallback) {
         Duration minDelay = reader.get(Setting.CONSUMER_MIN_DELAY, scope).duration(fallback.minDelay());
         return new RelayConfig.Retry(
@@ -89,7 +102,13 @@ public final class RetrySettings {
         return scopes;
     }
 
-    RetryPolicies read(String channel) {
+    /**
+     * Reads the policies of a channel's consumers.
+     *
+     * @param retriesInDatabase false if a failed message stays unacked in a broker. It then blocks its channel, and a redelivery resets
+     *     its count, so it does not get the day of attempts that {@code outbox.defaults=3} gives
+     */
+    RetryPolicies read(String channel, boolean retriesInDatabase) {
         List<ConsumerMethod> methods = facts.methodsOf(channel);
         Set<String> names =
                 methods.stream().map(ConsumerMethod::consumerName).collect(Collectors.toCollection(TreeSet::new));
@@ -101,7 +120,7 @@ public final class RetrySettings {
                         methods.stream().map(each -> each.beanClass().getClassLoader()),
                         Stream.of(ApplicationLoader.of(RetrySettings.class)))
                 .toList();
-        RetryPolicy general = policy(Setting.ALL_CHANNELS, RetryPolicy.of(ofApplication(reader)), loaders);
+        RetryPolicy general = policy(Setting.ALL_CHANNELS, RetryPolicy.of(defaultAttempts(retriesInDatabase)), loaders);
         RetryPolicy shared = policy(channel, general, loaders);
         Map<String, RetryPolicy> consumers = new TreeMap<>();
         for (String name : names) {

@@ -20,6 +20,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
+import org.eeoutbox.relay.consumer.RetrySettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DefaultSetTest {
 
     private static final String SET = "outbox.defaults=2 ";
+    private static final String THIRD = "outbox.defaults=3 ";
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
@@ -70,6 +72,38 @@ class DefaultSetTest {
                         "false",
                         "outbox.testing.parking",
                         "true"));
+    }
+
+    @Test
+    void theThirdSetAddsToTheSecond() {
+        Map<String, String> changed = values(Map.of("outbox.defaults", "3"));
+        changed.entrySet().removeAll(values(Map.of("outbox.defaults", "2")).entrySet());
+        assertThat(changed).isEqualTo(Map.of("outbox.defaults", "3", "outbox.consumer.<channel>.attempts.max", "400"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "outbox.shards=1, 10, 10",
+        SET + ", 10, 10",
+        THIRD + ", 400, 10",
+        THIRD + KAFKA + ", 400, 10",
+        THIRD + "outbox.consumer.on-failure=retry, 400, 10",
+        THIRD + "outbox.attempts.max-delay=1h, 400, 10",
+        THIRD + "outbox.attempts.max=10, 10, 10",
+        THIRD + "OUTBOX_ATTEMPTS_MAX=2, 2, 2",
+        THIRD + "outbox.attempts.max=2 outbox.consumer.attempts.max=3, 3, 2",
+        THIRD + "outbox.consumer.orders.attempts.max=4, 4, 10",
+        THIRD + "outbox.consumer.orders@Signatures.attempts.max=5, 5, 10",
+        THIRD + KAFKA + "outbox.consumer.orders.on-failure=skip, 10, 10",
+        THIRD + KAFKA + "in.orders-loopback.failure-strategy=dead-letter-queue, 10, 10",
+        THIRD + KAFKA + "outbox.consumer.orders.on-failure=skip outbox.consumer.attempts.max=20, 20, 10"
+    })
+    void theThirdSetProlongsOnlyConsumersRetriesInTheDatabase(String settings, int toConsume, int toPublish) {
+        DeploymentFacts facts = facts("orders", settings, WAR);
+        ConsumerPlan plan = deploy(facts).consumers().get(0);
+        assertThat(plan.retries().of("Signatures").attempts().maxAttempts()).isEqualTo(toConsume);
+        assertThat(RetrySettings.ofApplication(new ConfigReader(facts.config())).maxAttempts())
+                .isEqualTo(toPublish);
     }
 
     @ParameterizedTest
@@ -115,8 +149,8 @@ class DefaultSetTest {
 
     @Test
     void anUnknownSetIsRefused() {
-        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "3")))
-                .hasMessageContainingAll("'outbox.defaults' is '3'", "from 1 to 2");
+        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "4")))
+                .hasMessageContainingAll("'outbox.defaults' is '4'", "from 1 to 3");
     }
 
     private static Map<String, String> values(Map<String, String> settings) {
