@@ -47,17 +47,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <!-- These releases had no such module. -->
-          <execution>
-            <id>api-b4be424</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>api-b8c7fb19</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

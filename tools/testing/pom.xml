@@ -240,12 +240,6 @@
               <version>${project.version}</version>
             </dependency>
           </newVersions>
-          <parameter>
-            <ignoreMissingClassesByRegularExpressions>
-              <!-- A private class of release 5 implements this type of the relay, which is no API. -->
-              <ignoreMissingClassesByRegularExpression>org\.eeoutbox\.relay\.engine\.Publisher</ignoreMissingClassesByRegularExpression>
-            </ignoreMissingClassesByRegularExpressions>
-          </parameter>
         </configuration>
       </plugin>
       <plugin>

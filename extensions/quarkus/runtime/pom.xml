@@ -94,15 +94,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <!-- These releases had no such module. -->
-          <execution><id>api-b4be424</id><phase>none</phase></execution>
-          <execution><id>api-b8c7fb19</id><phase>none</phase></execution>
-          <execution><id>api-b98b54c4</id><phase>none</phase></execution>
-          <execution><id>api-281f6ca3</id><phase>none</phase></execution>
-          <execution><id>api-b5f81a92</id><phase>none</phase></execution>
-          <execution><id>api-fa31292d</id><phase>none</phase></execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -16,7 +16,6 @@ import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.Server;
 import org.eeoutbox.tests.quickstart.ShopClient;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +32,7 @@ class ReleasedWarIT {
 
     /** Release 7 has the classes and configuration of release 6. */
     @ParameterizedTest
-    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92", "fa31292d"})
+    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92", "fa31292d", "22c2b8da"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
@@ -56,9 +55,10 @@ class ReleasedWarIT {
     }
 
     /** The later releases have the same classes and configuration. */
-    @Test
-    void theQuickstartDeliversToItsTypedConsumer() throws Exception {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/b8c7fb19/shop.war"), directory)
+    @ParameterizedTest
+    @ValueSource(strings = {"b8c7fb19", "22c2b8da"})
+    void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
+        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/shop.war"), directory)
                 .withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
                 .quickStart()
@@ -74,7 +74,7 @@ class ReleasedWarIT {
 
     /** Releases 6 and 7 have the classes and configuration of release 5. */
     @ParameterizedTest
-    @ValueSource(strings = {"281f6ca3", "b5f81a92"})
+    @ValueSource(strings = {"281f6ca3", "b5f81a92", "22c2b8da"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/tenants.war"), directory)
                 .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);

@@ -39,4 +39,11 @@ class RollingUpgradeIT {
             super("d9af9800", 7);
         }
     }
+
+    @Nested
+    class FromTheEighthRelease extends RollingUpgrade {
+        FromTheEighthRelease() {
+            super("22c2b8da", 8);
+        }
+    }
 }

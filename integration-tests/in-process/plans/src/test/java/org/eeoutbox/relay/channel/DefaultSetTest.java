@@ -33,8 +33,8 @@ class DefaultSetTest {
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
-    void withoutTheKeyEveryDefaultIsThatOfRelease7() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/d9af9800/outbox-api.jar")
+    void withoutTheKeyEveryDefaultIsThatOfRelease8() throws Exception {
+        URL jar = Path.of("../../../compatibility/api/22c2b8da/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuarkusReleasedExampleIT {
 
     @ParameterizedTest
-    @ValueSource(strings = "d9af9800")
+    @ValueSource(strings = {"d9af9800", "22c2b8da"})
     void anOrderIsBilled(String release) throws IOException {
         Path example = Checkout.root().resolve("compatibility/apps/" + release + "/quarkus");
 
