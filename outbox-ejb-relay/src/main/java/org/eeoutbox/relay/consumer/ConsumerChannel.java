@@ -25,6 +25,7 @@ public final class ConsumerChannel {
     private final ForeignFormat foreign;
     private final @Nullable ChannelDeserializer deserializer;
     private final List<TypedConsumer> consumers;
+    private final boolean view;
     private final AtomicBoolean warnedOfConnectJson = new AtomicBoolean();
 
     ConsumerChannel(
@@ -46,6 +47,9 @@ public final class ConsumerChannel {
                 .map(each -> new TypedConsumer(
                         this, each.getKey(), each.getValue(), plan.retries().of(each.getKey()), context))
                 .toList();
+        this.view = plan.incoming().filter(IncomingChannel::commitsNoOffsets).isPresent()
+                && !plan.settings().parks()
+                && consumers.stream().noneMatch(TypedConsumer::isIdempotent);
     }
 
     /** As {@code @Incoming} names it. */
@@ -70,6 +74,11 @@ public final class ConsumerChannel {
     /** Whether its events come from the application's own outbox. */
     public boolean isLocal() {
         return plan.source() == ConsumerPlan.Source.LOCAL;
+    }
+
+    /** Whether it reads its whole topic at each start, for a view in memory. */
+    public boolean isView() {
+        return view;
     }
 
     /** In the order in which they are called. */

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.consumer;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 
 /**
@@ -19,4 +20,16 @@ public record IncomingChannel(
         ChannelProperties properties,
         boolean direct,
         Optional<RecordDeserializer.Setup> deserializer,
-        List<String> warnings) {}
+        List<String> warnings) {
+
+    boolean commitsNoOffsets() {
+        return properties
+                        .value("commit-strategy")
+                        .filter("ignore"::equalsIgnoreCase)
+                        .isPresent()
+                && properties
+                        .value("enable.auto.commit")
+                        .filter(Quantities::isTrue)
+                        .isEmpty();
+    }
+}

@@ -77,6 +77,15 @@ public final class TypedConsumer {
         return idempotent;
     }
 
+    /**
+     * Whether every node may call it with the same events, as for a view in memory. The settings do not show whether each node has its own
+     * consumer group, so this includes any broker's consumer that has no inbox and never gives an event up.
+     */
+    public boolean mayBeView() {
+        boolean onlyRetries = channel.settings().onFailure() == ConsumerSettings.OnFailure.RETRY;
+        return channel.isView() || (!channel.isLocal() && !idempotent && onlyRetries);
+    }
+
     List<ConsumerBean> methods() {
         return methods;
     }

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
@@ -187,11 +188,15 @@ public final class Recipient {
     /** An event that the guard postpones has had no call. One that it fails has had several, before the restart. */
     private CallVerdict guarded(TypedConsumer.Selection selection, Entry entry, Supplier<CallVerdict> calls) {
         boolean quarantines = hold != null || consumer.channel().isLocal();
-        Optional<CallVerdict> verdict = judge.crashes()
-                .run(selection.calls().get(0), quarantines, () -> paused || judge.isStopping(), () -> {
-                    entry.calling();
-                    return calls.get();
-                });
+        BooleanSupplier cancelled = () -> paused || judge.isStopping();
+        Supplier<CallVerdict> work = () -> {
+            entry.calling();
+            return calls.get();
+        };
+        // Every node calls a view with the same events, and would take the others' open calls for crashes.
+        Optional<CallVerdict> verdict = consumer.mayBeView()
+                ? judge.crashes().unrecorded(cancelled, work)
+                : judge.crashes().run(selection.calls().get(0), quarantines, cancelled, work);
         verdict.ifPresent(any -> entry.calling());
         return verdict.orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
     }

@@ -16,12 +16,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.cli.Outboxctl;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.operations.OutboxInspection;
@@ -39,6 +43,8 @@ import org.junit.jupiter.api.TestInstance;
 @NullMarked
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class Releases {
+    private static final String KAFKA = "smallrye-kafka";
+
     /** A shell has to quote its type. */
     @Outboxed(aggregate = "order", type = "order's $placed", channel = "orders")
     public record Placed(@AggregateId String order) {}
@@ -118,6 +124,13 @@ abstract class Releases {
             });
         }
 
+        /** Hands it another service's event, and returns the ack. */
+        CompletableFuture<Void> receive(UUID id) {
+            Map<String, String> attributes = Map.of("id", id.toString(), "source", "/other", "type", "order's $placed");
+            byte[] payload = ("{\"order\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8);
+            return node.receive(new Envelope(EventMetadata.of(attributes, Map.of()), payload));
+        }
+
         /** Lets the node's periodic checks run. */
         void check() {
             node.advance(Duration.ofSeconds(61));
@@ -166,7 +179,7 @@ abstract class Releases {
         log.close();
         database.execute("DELETE FROM effect");
         for (String table :
-                "event waiting published inbox inbox_sequence aggregate consumer subscription rollout served shard channel"
+                "event waiting quarantine blocked audit published inbox inbox_sequence aggregate consumer subscription rollout served shard channel"
                         .split(" ", -1)) {
             database.execute("DELETE FROM outbox_" + table);
         }
@@ -177,12 +190,29 @@ abstract class Releases {
         database.close();
     }
 
+    /** Configures the channel "orders" for the releases that are deployed from now on. */
+    void useBroker(Deployed.Source source) {
+        if (source == Deployed.Source.CONNECTOR) {
+            settings.put("mp.messaging.incoming.orders.connector", KAFKA);
+        } else if (source == Deployed.Source.LOOPBACK) {
+            Map.of(
+                            "connector", KAFKA,
+                            "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer",
+                            "acks", "all",
+                            "max-inflight-messages", "10000")
+                    .forEach((key, value) -> settings.put("mp.messaging.outgoing.orders." + key, value));
+            settings.put("mp.messaging.incoming.orders-loopback.connector", KAFKA);
+        }
+    }
+
     /** Without heartbeats the node delivers nothing, so that the test decides which node gets an event. */
     Release deployIdle(Class<?>... beans) {
         List<Class<?>> all = new ArrayList<>(List.of(Shop.Orders.class, Metrics.class));
         all.addAll(List.of(beans));
         Application application = new Application(database.nodes, Map.copyOf(settings), all);
-        Release release = new Release(application, new Node(application, database.nodes.source(), false, new Link()));
+        boolean subscribes = settings.containsValue(KAFKA);
+        Release release =
+                new Release(application, new Node(application, database.nodes.source(), subscribes, new Link()));
         running.add(release);
         return release;
     }
