@@ -10,7 +10,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -63,6 +65,8 @@ final class ModelNode {
     /** For each event that has succeeded in its first call, how long it has waited for that. */
     final List<Long> waits = new ArrayList<>();
 
+    final List<Arrival> effects = new ArrayList<>();
+    final List<Arrival> quarantined = new ArrayList<>();
     final List<ModelCall> running = new ArrayList<>();
     private final Throwable cause = new IOException();
     private final Traffic traffic;
@@ -76,6 +80,9 @@ final class ModelNode {
 
     /** They take turns, as the scheduler's sources and the relay's sends do. */
     private final List<Deque<Event>> queues = new ArrayList<>(List.of(events, copies, retries));
+
+    /** Each aggregate's unfinished events, of which only the first is offered. */
+    private final Map<Integer, Deque<Event>> unfinished = new HashMap<>();
 
     private long now;
 
@@ -101,7 +108,7 @@ final class ModelNode {
         for (long end = arrivals.getLast().at() + 600_000; now < end; now = nextChange()) {
             List.copyOf(running).forEach(this::watch);
             while (!arrivals.isEmpty() && arrivals.peek().at() <= now) {
-                events.add(new Event(arrivals.remove()));
+                arrive(new Event(arrivals.remove()));
             }
             while (!delayed.isEmpty() && delayed.peek().dueAt <= now) {
                 retries.add(delayed.remove());
@@ -118,6 +125,25 @@ final class ModelNode {
             promises.waiting(!events.isEmpty() || !copies.isEmpty(), !retries.isEmpty(), consumer::stoppingCalls, now);
         }
         return this;
+    }
+
+    private void arrive(Event event) {
+        Deque<Event> aggregate = unfinished.computeIfAbsent(event.arrival.aggregate(), id -> new ArrayDeque<>());
+        if (aggregate.isEmpty()) {
+            events.add(event);
+        } else {
+            event.kind = CallSubject.Kind.NEW_COPY;
+        }
+        aggregate.add(event);
+    }
+
+    private void finish(Event event) {
+        effects.add(event.arrival);
+        Deque<Event> aggregate = unfinished.get(event.arrival.aggregate());
+        aggregate.remove(event);
+        if (!aggregate.isEmpty()) {
+            copies.add(aggregate.peek());
+        }
     }
 
     private long nextChange() {
@@ -150,7 +176,7 @@ final class ModelNode {
         ModelCall call = new ModelCall();
         call.event = event;
         call.retry = event.kind == CallSubject.Kind.RETRY;
-        call.turn = new ConsumerTurn(consumer, new CallSubject(event.kind, "", true, event, () -> event));
+        call.turn = new ConsumerTurn(consumer, new CallSubject(event.kind, "", true, event, event.arrival::aggregate));
         if (call.retry && call.turn.isHeldBack()) {
             queue.add(event);
             return false;
@@ -203,6 +229,7 @@ final class ModelNode {
         call.turn.called((now - call.since) * MILLI, false);
         if (call.reply.succeeds()) {
             call.turn.succeeded();
+            finish(call.event);
             if (call.event.calls == 1) {
                 waits.add(call.since - call.event.arrival.at());
             }
@@ -221,6 +248,7 @@ final class ModelNode {
             event.kind = event.calls == 0 ? CallSubject.Kind.DIVERTED_COPY : CallSubject.Kind.NEW_COPY;
             copies.add(event);
         } else if (action.is(Action.Type.QUARANTINE)) {
+            quarantined.add(event.arrival);
             promises.quarantined(event, now);
         } else {
             event.kind = CallSubject.Kind.RETRY;

@@ -1,12 +1,18 @@
 package org.eeoutbox.relay.delivery.isolation;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.eeoutbox.relay.delivery.isolation.Traffic.NEVER;
 
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.relay.delivery.isolation.Traffic.Arrival;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,5 +99,51 @@ class ProgressTest {
 
         // Two calls begin every five seconds.
         assertThat(waits(traffic)).hasSize(100).allMatch(wait -> wait <= 250_000);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "an event every 2 s, 2, 3600, false, false",
+        "an event every minute, 60, 3600, false, false",
+        "an event every 2 minutes, 120, 3600, false, true",
+        "an event every 5 minutes, 300, 3600, false, true",
+        "three aggregates, 2, 3, false, true",
+        "one event in four needs no service, 2, 3600, true, true"
+    })
+    void setThreeOutlastsAnOutageOfTwoHours(
+            String name, int secondsApart, int aggregates, boolean earlyReturns, boolean tenAttemptsAreTooFew) {
+        long twoHours = 7_200_000;
+        List<Arrival> arrivals = new ArrayList<>();
+        for (int i = 0; i * 1_000L * secondsApart < twoHours; i++) {
+            boolean needsService = !earlyReturns || i % 4 != 0;
+            arrivals.add(new Arrival(i * 1_000L * secondsApart, Reply.SUCCEEDS, false, i % aggregates, needsService));
+        }
+        List<Traffic.Outage> outage = List.of(new Traffic.Outage(0, twoHours, Reply.FAILS));
+
+        ModelNode second = new ModelNode(new Traffic(2, true, true, 10, 60_000, arrivals, outage)).run();
+        ModelNode third =
+                new ModelNode(new Traffic(2, true, true, attemptsOfSetThree(), 60_000, arrivals, outage)).run();
+
+        assertThat(!second.quarantined.isEmpty()).as(name).isEqualTo(tenAttemptsAreTooFew);
+        assertThat(third.quarantined).isEmpty();
+        assertThat(third.effects.stream().collect(groupingBy(Arrival::aggregate)))
+                .isEqualTo(arrivals.stream().collect(groupingBy(Arrival::aggregate)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23, 0", "26, 1"})
+    void setThreeQuarantinesAPoisonEventAfterAboutADay(int hours, int quarantined) {
+        Traffic traffic = new Traffic(2, true, true, attemptsOfSetThree(), 60_000, new ArrayList<>(), List.of())
+                .add(0, 1, Reply.FAILS, false)
+                .add(hours * 3_600_000L, 1, Reply.SUCCEEDS, false);
+        assertThat(new ModelNode(traffic).run().quarantined).hasSize(quarantined);
+    }
+
+    private static int attemptsOfSetThree() {
+        return new ConfigReader(new SmallRyeConfigBuilder()
+                        .withDefaultValue("outbox.defaults", "3")
+                        .build())
+                .get(Setting.CONSUMER_ATTEMPTS_MAX, "orders")
+                .number();
     }
 }

@@ -45,8 +45,8 @@ record Traffic(
         }
     }
 
-    /** An event with an aggregate of its own. If the reply comes only {@code once}, its later calls succeed. */
-    record Arrival(long at, Reply reply, boolean once) {}
+    /** An event. If the reply comes only {@code once}, its later calls succeed. */
+    record Arrival(long at, Reply reply, boolean once, int aggregate, boolean needsService) {}
 
     record Outage(long from, long until, Reply reply) {}
 
@@ -80,10 +80,10 @@ record Traffic(
         return traffic;
     }
 
-    /** Adds events at two a second. */
+    /** Adds events at two a second, each with an aggregate of its own. */
     Traffic add(long from, int count, Reply reply, boolean once) {
         for (int i = 0; i < count; i++) {
-            arrivals.add(new Arrival(from + 500L * i, reply, once));
+            arrivals.add(new Arrival(from + 500L * i, reply, once, arrivals.size(), true));
         }
         arrivals.sort(Comparator.comparingLong(Arrival::at));
         return this;
@@ -91,7 +91,7 @@ record Traffic(
 
     Reply reply(Arrival event, int earlierCalls, long now) {
         for (Outage outage : outages) {
-            if (outage.from() <= now && now < outage.until()) {
+            if (event.needsService() && outage.from() <= now && now < outage.until()) {
                 return outage.reply();
             }
         }
