@@ -11,7 +11,7 @@ public final class RepeatedFailures {
     private RepeatedFailures() {}
 
     /**
-     * Thins out the log of a stored event's retries. Its row always has the latest error.
+     * Thins out the log of an event's retries.
      *
      * @param attempt the number of the attempt that has failed
      * @return true for the first ten, and then for the 16th, the 32nd and so on

@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
@@ -137,11 +138,11 @@ final class LoggingListener implements RelayListener {
                 + failure.stored().kind();
         String what = whatFailed(row, consumer);
         Optional<Duration> delay = failure.delay();
-        if (delay.isPresent()) {
-            logFailure(row, RelayLog.POSTPONED, kind, what, failure.attempts(), delay.get(), cause(failure));
-        } else {
+        if (delay.isEmpty()) {
             String attempts = LogText.count(failure.attempts(), "attempt");
             logFailure(row, RelayLog.QUARANTINED, kind, what, attempts, cause(failure), idForCommand(row));
+        } else if (RepeatedFailures.isLogged(failure.attempts())) {
+            logFailure(row, RelayLog.POSTPONED, kind, what, failure.attempts(), delay.get(), cause(failure));
         }
     }
 

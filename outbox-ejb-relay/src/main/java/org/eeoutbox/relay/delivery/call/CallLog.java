@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.call;
 
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.Recoveries;
 import org.eeoutbox.relay.consumer.Call;
@@ -19,6 +20,7 @@ final class CallLog {
     private final TypedConsumer consumer;
     private final LogLimiter limiter;
     private final Recoveries recoveries;
+    private final FailureCounts failures = new FailureCounts();
 
     CallLog(TypedConsumer consumer, LogLimiter limiter) {
         this.consumer = consumer;
@@ -46,7 +48,7 @@ final class CallLog {
                     call.channel(),
                     failure.delay(),
                     reason);
-        } else {
+        } else if (RepeatedFailures.isLogged(failures.add(call, cause))) {
             log(ConsumerLog.FAILED, method, event, cause, consumer.name(), method, nameOf(event), call.channel());
             FailureText.hintOf(cause)
                     .ifPresent(hint -> log(
