@@ -240,7 +240,7 @@ abstract class OperationsContract {
                     .matches("Event " + event.id() + " is not in the outbox: alice discarded it at \\S+ \\("
                             + WHY.reason() + "\\)\\.");
         }
-        assertThat(operations.discard(retried.id(), WHY).explanation()).contains("but waiting (retry, due at");
+        assertThat(operations.discard(retried.id(), WHY).explanation()).contains("events unblocked: 1");
     }
 
     @Test
@@ -339,6 +339,32 @@ abstract class OperationsContract {
         assertThat(operations.skip(aggregate("a"), event.id(), WHY).done()).isTrue();
         assertThat(tables.rows("SELECT format, error_kind FROM outbox_quarantine"))
                 .containsExactly("9 skipped");
+    }
+
+    @Test
+    void anEventThatIsStillRetriedCanBeDiscarded() throws SQLException {
+        Event event = tables.retry(Event.of("a", 2), LATER, 7);
+        tables.block(event, 1, true);
+        Event next = tables.blocked(Event.of("a", 3));
+        assertThat(operations.discard(next.id(), WHY).done()).isFalse();
+
+        assertThat(operations.discard(event.id(), WHY).explanation()).contains("events unblocked: 1");
+
+        assertThat(tables.rows("SELECT sequence FROM outbox_event")).containsExactly("3");
+        assertThat(tables.rows("SELECT id FROM outbox_quarantine")).isEmpty();
+        assertThat(waiting()).isEmpty();
+        assertThat(leftOut()).containsExactly(event.id() + " 2 1");
+    }
+
+    @Test
+    void republishingAnEventThatIsStillRetriedEndsItsDelay() throws SQLException {
+        Event event = tables.retry(Event.of("a", 2), LATER, 7);
+        tables.block(event, 1, true);
+
+        assertThat(operations.republish(event.id(), WHY).done()).isTrue();
+
+        assertThat(waiting()).containsExactly(event.id() + " retry 7");
+        assertThat(operations.release(aggregate("a"), WHY).explanation()).contains("is already due");
     }
 
     @Test

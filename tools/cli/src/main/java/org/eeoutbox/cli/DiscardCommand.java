@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "discard",
         description =
-                "Delete quarantined events, stuck pending events by ID, or any with --include-unpublished. Needs --yes.",
+                "Delete quarantined events, retrying or stuck ones by ID, or any with --include-unpublished. Needs --yes.",
         usageHelpAutoWidth = true)
 final class DiscardCommand extends QuarantineCommand {
 

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
 /** Sends given up events. */
 @Command(
         name = "republish",
-        description = "Retry quarantined events and reset their attempts. Filters and --all need --yes.",
+        description =
+                "Retry quarantined events and reset their attempts; by ID, also a retrying one. Filters and --all need --yes.",
         usageHelpAutoWidth = true)
 final class RepublishCommand extends QuarantineCommand {
 

@@ -34,6 +34,22 @@ class WorkflowTest extends EmbeddedConsole {
         assertThat(TABLES.audited()).containsExactly("reveal", "reveal", "repair", "republish");
     }
 
+    @Test
+    void aRepairOfAnEventThatIsStillRetriedOffersToEndItsDelay() {
+        TABLES.postpone("retry", "IllegalArgumentException");
+        TABLES.sql("UPDATE outbox_waiting SET attempts = 7 WHERE id = ?", Tables.POISON);
+        assertThat(OPERATOR.get("event?id=" + Tables.POISON)
+                        .html()
+                        .select("a.button")
+                        .eachText())
+                .contains("Repair", "Skip", "Discard");
+
+        confirm(confirm(OPERATOR.submit(editor(), Map.of("payload", "{}"))));
+
+        assertThat(TABLES.sql("SELECT id FROM outbox_waiting WHERE available_at <= NOW()"))
+                .containsExactly(Tables.POISON.toString());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"{\"cents\":", "{\"cents\":5", "[", "{} {}", ""})
     void invalidJsonReturnsToTheEditorWithTheInput(String payload) {

@@ -32,9 +32,14 @@ public final class EventActions {
 
     private EventActions() {}
 
-    /** Retries a quarantined event. */
+    /** Retries a quarantined event, or ends the delay of one that is still being retried. */
     public static Decision republish(Session session, UUID id) throws SQLException {
         LocatedEvent row = locked(session, id);
+        if (row != null && awaitsRetry(row.info())) {
+            session.transitions(row.shardId()).makeDue(id);
+            String soon = session.soon(row.aggregate().channel());
+            return Decision.done(row, Audit.subject(session, row.aggregate(), id) + " will be retried " + soon + ".");
+        }
         return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
     }
 
@@ -52,14 +57,18 @@ public final class EventActions {
         return Decision.done(row, retried + (blocks ? ", followed by its successors." : "."));
     }
 
-    /** Deletes an event that is quarantined, is its aggregate's next one, or waits without blocking another. */
+    /** Deletes an event that is quarantined, awaits a retry, is its aggregate's next one, or waits without blocking another. */
     public static Decision discard(Session session, UUID id) throws SQLException {
         // The successors of a pending event have not been blocked.
         boolean wasPending = session.events()
                 .first(StateTable.PENDING, Fragment.of("e.id = ?", id), "")
                 .isPresent();
         LocatedEvent row = withdrawn(session, id, Optional.empty());
-        if (row != null && (isQuarantined(row.info()) || waitsAlone(row.info()) || isNext(row.info()))) {
+        if (row != null
+                && (isQuarantined(row.info())
+                        || awaitsRetry(row.info())
+                        || waitsAlone(row.info())
+                        || isNext(row.info()))) {
             return discard(session, row, wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate()));
         }
         return rejected(session, id, row);
@@ -161,9 +170,14 @@ public final class EventActions {
     }
 
     private static boolean isRepairable(EventInfo event) {
-        return isQuarantined(event)
-                || isNext(event)
-                || waitsFor(event, Waiting.RETRY)
+        return isQuarantined(event) || isNext(event) || waitsFor(event, Waiting.RETRY) || awaitsRetry(event);
+    }
+
+    /** An event that another operator has just republished has no attempts, and does not count until it has failed again. */
+    private static boolean awaitsRetry(EventInfo event) {
+        boolean hasUsedAttempts =
+                event.failure().filter(last -> last.attempts() > 0).isPresent();
+        return (hasUsedAttempts && (waitsFor(event, Waiting.RETRY) || waitsFor(event, Waiting.REPLAY)))
                 || event.waiting()
                         .filter(waiting -> RequestedWaits.includes(waiting.reason()))
                         .isPresent();
