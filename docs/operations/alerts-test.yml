@@ -268,3 +268,23 @@ tests:
             exp_annotations:
               summary: "billing on orders is stopped by 10 calls that do not return. Restart b."
               runbook_url: "docs/operations/runbook.md#a-consumer-is-stopped"
+  - name: one event keeps failing among healthy traffic, until an operator discards it
+    interval: 1m
+    input_series:
+      # Each of its calls hangs for a minute, so the fifth attempt ends only in the seventh minute.
+      - {series: 'outbox_failing_events{channel="orders@billing", instance="a"}', values: '0x6 1x23 0x10'}
+      - {series: 'outbox_failing_events{channel="orders@billing", instance="b"}', values: '0x7 1x22 0x10'}
+      - {series: 'outbox_channel_paused{channel="orders@billing", instance="a"}', values: '0x40'}
+      # A brief outage, and a paused consumer.
+      - {series: 'outbox_failing_events{channel="orders@mailer", instance="a"}', values: '0x7 3 3 0x30'}
+      - {series: 'outbox_failing_events{channel="orders@shipping", instance="a"}', values: '1x40'}
+      - {series: 'outbox_channel_paused{channel="orders@shipping", instance="a"}', values: '1x40'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: OutboxEventKeepsFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, channel: orders@billing}
+            exp_annotations:
+              summary: "orders@billing has events that keep failing, and are still retried. 'outboxctl find' names them."
+              runbook_url: "docs/operations/runbook.md#poison-event"
+      - {eval_time: 31m, alertname: OutboxEventKeepsFailing}

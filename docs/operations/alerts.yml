@@ -48,6 +48,14 @@ groups:
         annotations:
           summary: "{{ $value }} events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
           runbook_url: "docs/operations/runbook.md#backlog"
+      # With outbox.defaults=3, a poison event is retried for a day before it is quarantined.
+      - alert: OutboxEventKeepsFailing
+        expr: max by (channel) (outbox_failing_events unless outbox_channel_paused > 0) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.channel }} has events that keep failing, and are still retried. 'outboxctl find' names them."
+          runbook_url: "docs/operations/runbook.md#poison-event"
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}

@@ -34,6 +34,17 @@ public interface Backlog {
     }
 
     /**
+     * Counts the events that have used five attempts or more, and are still being retried. It examines a limited number of rows.
+     *
+     * @param channels the channels to look at
+     * @return the count of each channel that has such events; by default none
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    default Map<String, Long> failing(Set<String> channels) {
+        return Map.of();
+    }
+
+    /**
      * Lists the channels that are registered in the tables, by this deployment or any other.
      *
      * @return their names; by default none

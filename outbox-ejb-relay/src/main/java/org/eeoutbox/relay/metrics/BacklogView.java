@@ -11,6 +11,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.spi.Backlog;
@@ -37,6 +39,7 @@ public final class BacklogView {
     private final Set<String> channels;
     private final LongSupplier clock;
     private volatile Sight sight = Sight.NONE;
+    private volatile Map<String, Long> failing = Map.of();
     private volatile boolean asked;
     private volatile long askedAt;
     private volatile boolean exported;
@@ -127,6 +130,7 @@ public final class BacklogView {
         try {
             includeCandidates();
             Map<String, Standing> found = backlog.read(Set.copyOf(channels));
+            failing = backlog.failing(withEvents(found));
             long seenAt = clock.getAsLong();
             sight = new Sight(found, sight.now(), seenAt, Duration.ofNanos(seenAt - sight.at()));
             pause = Math.max(PERIOD_NANOS, Math.min(LOOKING * (seenAt - now), LONGEST_PAUSE_NANOS));
@@ -136,6 +140,18 @@ public final class BacklogView {
             sight = Sight.NONE;
             return false;
         }
+    }
+
+    private static Set<String> withEvents(Map<String, Standing> standings) {
+        return standings.entrySet().stream()
+                .filter(each -> each.getValue().pending() + each.getValue().waiting() > 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** The number of a channel's events that {@linkplain Backlog#failing keep failing}, as last read. */
+    public long failing(String channel) {
+        return failing.getOrDefault(channel, 0L);
     }
 
     /**
@@ -167,8 +183,9 @@ public final class BacklogView {
      *
      * @param meter takes the numbers
      * @param listed a channel's figures in the other stores, which the gauges include
+     * @param failingInListed the number of a channel's events that keep failing in the other stores
      */
-    public void show(Meter meter, Function<String, Stream<Standing>> listed) {
+    public void show(Meter meter, Function<String, Stream<Standing>> listed, ToLongFunction<String> failingInListed) {
         exported = true;
         look();
         gauges = channel -> {
@@ -178,6 +195,10 @@ public final class BacklogView {
             meter.gauge(Metric.OLDEST_AGE, value(all, BacklogView::age), channel);
             meter.gauge(Metric.WAITING, value(all, Standing::waiting), channel);
             meter.gauge(Metric.BLOCKED, value(all, Standing::blocked), channel);
+            meter.gauge(
+                    Metric.FAILING_EVENTS,
+                    value(all, known -> (double) (failing(channel) + failingInListed.applyAsLong(channel))),
+                    channel);
             meter.gauge(Metric.QUARANTINE, value(all, Standing::quarantined), channel);
             meter.gauge(Metric.PAUSED, value(all, standing -> standing.paused() ? 1 : 0), channel);
         };

@@ -30,6 +30,8 @@ public enum Metric {
     WAITING(Kind.GAUGE, "outbox.waiting", "Events that are not yet publishable, cluster-wide", "channel"),
     /** Aggregates that stand still. */
     BLOCKED(Kind.GAUGE, "outbox.blocked.aggregates", "Blocked aggregates, cluster-wide", "channel"),
+    /** Events that have used five attempts or more, and are still being retried. */
+    FAILING_EVENTS(Kind.GAUGE, "outbox.failing.events", "Retried events that keep failing, cluster-wide", "channel"),
     /** What waits for an operator. */
     QUARANTINE(Kind.GAUGE, "outbox.quarantine", "Events in quarantine, cluster-wide", "channel"),
     /** Paused by an operator. */

@@ -90,7 +90,7 @@ final class NodeMetrics {
                     channel);
         }
         if (parts.backlog().isPresent()) {
-            figures.backlog().show(meter, stores::backlogs);
+            figures.backlog().show(meter, stores::backlogs, stores::failingEvents);
         }
         meter.gauge(Metric.THROTTLE_LIMIT, stores::throttleLimit);
     }

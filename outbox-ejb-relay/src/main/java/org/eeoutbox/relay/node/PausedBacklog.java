@@ -34,6 +34,11 @@ record PausedBacklog(Backlog tables, Pauses pauses) implements Backlog {
     }
 
     @Override
+    public Map<String, Long> failing(Set<String> channels) {
+        return tables.failing(channels);
+    }
+
+    @Override
     public Set<String> channels() {
         return tables.channels();
     }

@@ -166,6 +166,10 @@ public final class StoreRelay {
         return known;
     }
 
+    long failingEvents(String channel) {
+        return view.failing(channel);
+    }
+
     /** Reads the tables, and adds up all channels. */
     Standing unpublished() {
         return tables.read(channels).values().stream()

@@ -236,6 +236,11 @@ public final class StoreRunner {
         return workingRelays().flatMap(relay -> relay.backlog(channel).stream());
     }
 
+    /** The number of a channel's events that keep failing in the listed stores that work, as last read. */
+    public long failingEvents(String channel) {
+        return workingRelays().mapToLong(relay -> relay.failingEvents(channel)).sum();
+    }
+
     /** The sum of all stores' throttle limits. */
     public double throttleLimit() {
         return Stream.concat(first.stream(), workingRelays())

@@ -69,7 +69,7 @@ class BacklogViewTest {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
         new BacklogView(channels -> Map.of("orders", waiting), Set.of("orders"), now::get)
-                .show(new MicrometerMeter(registry), channel -> Stream.empty());
+                .show(new MicrometerMeter(registry), channel -> Stream.empty(), channel -> 0);
 
         assertThat(registry.get("outbox.oldest.age").gauge().value()).isEqualTo(3600);
     }
@@ -77,7 +77,7 @@ class BacklogViewTest {
     @Test
     void theFirstScrapeHasNumbers() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        view.show(new MicrometerMeter(registry), channel -> Stream.empty());
+        view.show(new MicrometerMeter(registry), channel -> Stream.empty(), channel -> 0);
         assertThat(registry.get("outbox.backlog").gauge().value()).isEqualTo(7);
         assertThat(registry.get("outbox.quarantine").gauge().value()).isZero();
     }
@@ -89,7 +89,9 @@ class BacklogViewTest {
                 new MicrometerMeter(registry),
                 channel -> Stream.of(
                         new Standing(1, Optional.of(Duration.ofHours(2)), 2, 3, 4, true),
-                        new Standing(10, Optional.empty(), 20, 30, 40, false)));
+                        new Standing(10, Optional.empty(), 20, 30, 40, false)),
+                channel -> 5);
+        assertThat(registry.get("outbox.failing.events").gauge().value()).isEqualTo(5);
 
         assertThat(Stream.of("backlog", "oldest.age", "waiting", "blocked.aggregates", "quarantine", "channel.paused")
                         .map(name -> registry.get("outbox." + name).gauge().value()))
@@ -104,7 +106,7 @@ class BacklogViewTest {
         own.includeIfRegistered(candidates, own);
         listed.includeIfRegistered(candidates, own);
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        own.show(new MicrometerMeter(registry), channel -> listed.of(channel).stream());
+        own.show(new MicrometerMeter(registry), channel -> listed.of(channel).stream(), listed::failing);
 
         listed.of("orders");
         listed.look();
@@ -134,7 +136,7 @@ class BacklogViewTest {
     @Test
     void gaugesThatNobodyScrapesAreRefreshedOnceAMinute() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        view.show(new MicrometerMeter(registry), channel -> Stream.empty());
+        view.show(new MicrometerMeter(registry), channel -> Stream.empty(), channel -> 0);
         for (int second = 1; second <= 600; second++) {
             now.addAndGet(Duration.ofSeconds(1).toNanos());
             oldest = Duration.ofSeconds(second);

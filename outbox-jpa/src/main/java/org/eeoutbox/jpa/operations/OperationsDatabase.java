@@ -4,13 +4,22 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Page;
 
 /**
  * The database that operators work on. Asks for no role: whoever has the data source may do everything. Safe for use by
@@ -18,6 +27,7 @@ import org.eeoutbox.operations.OutboxOperations;
  */
 public final class OperationsDatabase {
 
+    private final DataSource dataSource;
     private final SqlRunner runner;
     private final Schema schema;
 
@@ -28,6 +38,7 @@ public final class OperationsDatabase {
      * @param schema the check that they are there, made before the first operation
      */
     public OperationsDatabase(DataSource dataSource, Schema schema) {
+        this.dataSource = dataSource;
         this.runner = schema.runner(dataSource);
         this.schema = schema;
     }
@@ -71,6 +82,24 @@ public final class OperationsDatabase {
     /** Whether a sample of the stored events shows that the application has tenants. */
     public boolean hasTenants() {
         return read("look for tenants", Session::hasTenants);
+    }
+
+    /** Lists the first events that keep failing, among the waiting ones that the criteria select. */
+    public Page<ListedEvent> failingEvents(EventCriteria waiting, int limit) {
+        // No index has the attempts. The backlog's limited count spares a healthy outbox the scan of its scheduled
+        // events.
+        Set<String> channels = new JdbcBacklog(dataSource, schema, /* shards= */ 0)
+                .failing(Set.copyOf(channels()))
+                .keySet();
+        if (channels.isEmpty()) {
+            return new Page<>(List.of(), Optional.empty());
+        }
+        return new EventQuery(waiting, EventQuery.of(waiting).condition().and(Fragment.in("e.channel", channels)))
+                .and("e.attempts >= ?", RepeatedFailures.ATTEMPTS)
+                .page(
+                        operator("", false, Optional.empty()),
+                        new Paging(limit, OutboxInspection.MAX_PAGE),
+                        Optional.empty());
     }
 
     Operator operator(String actor, boolean withTenants, Optional<String> impliedTenant) {

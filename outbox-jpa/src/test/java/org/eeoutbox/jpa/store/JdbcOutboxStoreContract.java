@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -150,6 +151,23 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         return Integer.parseInt(texts("SELECT MAX(attempts) FROM (SELECT attempts FROM outbox_waiting"
                         + " UNION ALL SELECT attempts FROM outbox_quarantine) a")
                 .get(0));
+    }
+
+    @Test
+    void anEventKeepsFailingFromItsFifthAttemptUntilItsQuarantine() {
+        ShardId shard = new ShardId("orders", 3);
+        put(shard, "a", 1, "fails");
+        put(shard, "a", 2, "behind it");
+        Set<String> channels = Set.of("orders", "billing", "unregistered");
+        for (int attempt = 1; attempt <= 6; attempt++) {
+            Optional<Duration> delay = attempt < 6 ? Optional.of(Duration.ofHours(1)) : Optional.empty();
+            letWaitingBeDue();
+            try (Claim claim = store.claim(shard, LIMITS).orElseThrow()) {
+                Failed failed = new Failed(claim.events().get(0), true, "Refused", "refused", delay, true);
+                claim.settle(new Outcome(List.of(), List.of(failed)));
+            }
+            assertThat(backlog().failing(channels)).isEqualTo(attempt == 5 ? Map.of("orders", 1L) : Map.of());
+        }
     }
 
     private List<String> payloads(String table) {

@@ -1,8 +1,11 @@
 package org.eeoutbox.cli;
 
 import java.util.Optional;
+import java.util.UUID;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Page;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -10,6 +13,8 @@ import picocli.CommandLine.Option;
 /** Lists events. */
 @Command(name = "find", description = "List events that match all given filters.", usageHelpAutoWidth = true)
 final class FindCommand extends DatabaseCommand {
+
+    private static final int MAX_HINTS = 5;
 
     @Option(
             names = "--state",
@@ -48,6 +53,27 @@ final class FindCommand extends DatabaseCommand {
     @Override
     int run(OutboxOperations operations, Report report) {
         report.page(Names.of(state), inspection().events(criteria.in(state), limit, Optional.ofNullable(after)));
+        if (state == EventState.QUARANTINED && after == null && !isJson()) {
+            nameFailingEvents();
+        }
         return 0;
+    }
+
+    /** A poison event may be retried for a day before the quarantine lists it. */
+    private void nameFailingEvents() {
+        Page<ListedEvent> failing = database().failingEvents(criteria.in(EventState.WAITING), MAX_HINTS);
+        for (ListedEvent event : failing.items()) {
+            String where = event.consumer()
+                    .map(name -> "in the consumer '" + name + "'")
+                    .orElse("on the channel '" + event.channel() + "'");
+            // Another producer's id may be any text, which is not safe to paste into a shell.
+            UUID id = Outboxctl.uuid(event.eventId()).orElse(event.stored().id());
+            tell(Texts.lines("outboxctl: an event keeps failing " + where + ", and is still retried after "
+                    + event.stored().failure().orElseThrow().attempts() + " attempts. See 'outboxctl show " + id
+                    + "'."));
+        }
+        if (failing.next().isPresent()) {
+            tell("outboxctl: more events keep failing. List them with --state waiting.");
+        }
     }
 }

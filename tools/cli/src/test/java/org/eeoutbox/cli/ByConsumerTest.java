@@ -75,6 +75,26 @@ class ByConsumerTest {
     }
 
     @Test
+    void plainFindNamesTheMatchingEventsThatKeepFailing() throws SQLException {
+        String fail = "UPDATE outbox_waiting SET reason = ?, attempts = ?, available_at = NOW(), error_kind = 'Broken',"
+                + " error = 'No address' WHERE sequence <= ?";
+        sql.update(fail, "retry", 4, 2);
+        assertThat(run("find").err()).isEmpty();
+
+        sql.update(fail, "retry", 5, 2);
+        assertThat(run("find --channel orders").err().lines())
+                .containsExactly(
+                        "outboxctl: an event keeps failing in the consumer 'shipping', and is still retried after"
+                                + " 5 attempts. See 'outboxctl show 00000000-0000-0001-0000-000000000702'.");
+        for (String other : List.of("--consumer billing", "--output json", "--state pending")) {
+            assertThat(run("find " + other).err()).as(other).isEmpty();
+        }
+
+        sql.update(fail, "running", 5, 20);
+        assertThat(run("find").err()).hasLineCount(6).contains("--state waiting");
+    }
+
+    @Test
     void pagesReachEveryEvent() {
         String first = run("inspect 42 --limit 1000").out();
         String cursor = first.substring(first.lastIndexOf("--after")).strip();

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -67,6 +68,21 @@ record BacklogPart(Kind kind, String channel, int shard) {
     static Fragment firstDueQuery(Syntax syntax, List<BacklogPart> parts) {
         return Fragment.unionAll(
                 parts.stream().map(part -> part.firstDue(syntax)).toList());
+    }
+
+    /** One row per part that has events that keep failing: its channel, and their number. */
+    static Fragment failingQuery(Syntax syntax, List<BacklogPart> parts) {
+        return Fragment.unionAll(
+                parts.stream().map(part -> part.failing(syntax)).toList());
+    }
+
+    /** No index has the attempts, so only the events that are due next are examined. */
+    private Fragment failing(Syntax syntax) {
+        String dueNext = "SELECT channel, attempts" + byTime("IS NOT NULL") + syntax.limit(COUNTED_OF_SHARD);
+        return Fragment.of(
+                "SELECT channel, COUNT(*) FROM (" + dueNext + ") n WHERE attempts >= " + RepeatedFailures.ATTEMPTS
+                        + " GROUP BY channel",
+                channel);
     }
 
     private Fragment firstDue(Syntax syntax) {

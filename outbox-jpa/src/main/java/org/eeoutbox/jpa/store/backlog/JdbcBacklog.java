@@ -86,6 +86,23 @@ public final class JdbcBacklog implements Backlog {
     }
 
     @Override
+    public Map<String, Long> failing(Set<String> channels) {
+        Map<String, Long> counts = new TreeMap<>();
+        if (channels.isEmpty()) {
+            return counts;
+        }
+        List<BacklogPart> waiting = survey(channels).parts().stream()
+                .filter(part -> part.kind() == Kind.WAITING && part.shard() != ScheduledEvents.SHARD)
+                .toList();
+        for (List<BacklogPart> parts : Chunks.of(waiting, PARTS_PER_STATEMENT)) {
+            Sql.Mapper<Map.Entry<String, Long>> count = row -> Map.entry(row.getString(1), row.getLong(2));
+            query(sql -> sql.list(count, BacklogPart.failingQuery(sql.syntax(), parts)))
+                    .forEach(shard -> counts.merge(shard.getKey(), shard.getValue(), Long::sum));
+        }
+        return counts;
+    }
+
+    @Override
     public Optional<Duration> untilDue(Set<String> channels) {
         if (channels.isEmpty()) {
             return Optional.empty();

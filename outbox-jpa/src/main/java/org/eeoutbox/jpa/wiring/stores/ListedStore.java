@@ -104,6 +104,11 @@ final class ListedStore extends JdbcStore {
             }
 
             @Override
+            public Map<String, Long> failing(Set<String> channels) {
+                return tables.failing(channels);
+            }
+
+            @Override
             public Set<String> channels() {
                 return tables.channels();
             }
