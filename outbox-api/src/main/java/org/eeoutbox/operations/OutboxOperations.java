@@ -141,15 +141,16 @@ public interface OutboxOperations {
     /**
      * Sends an event that was given up, with as many attempts as a new one. If its aggregate stands at it, the events
      * behind it follow once it is published; if the aggregate has gone on without it, it leaves late, on its own.
+     * An event that has failed and awaits a retry is retried now, and keeps its attempts.
      *
      * @param id the event
      * @param intent why
-     * @return not done if the event is not in quarantine
+     * @return not done if the event is neither in quarantine nor awaits a retry
      */
     Outcome republish(UUID id, Intent intent);
 
     /**
-     * Deletes an event that was given up, the first pending one of its aggregate, or a waiting one that is unordered or
+     * Deletes an event that was given up or awaits a retry, the first pending one of its aggregate, or a waiting one that is unordered or
      * replayed: it will never be sent, though a broker may have it from before. If its aggregate stands at it, the events
      * behind it leave, and the first of them names the sequence before the deleted one as its predecessor. Unless the event is
      * parked, all consumers of its channel lose it. The explanation names them, or says that they are unknown.
