@@ -83,6 +83,11 @@ final class TimedStore implements OutboxStore {
         }
 
         @Override
+        public void keepAlive() {
+            claim.keepAlive();
+        }
+
+        @Override
         public int settle(Outcome outcome) {
             return claim.settle(outcome);
         }

@@ -322,6 +322,12 @@ public interface OutboxStore {
         default void settleAhead(Collection<Claimed> acked) {}
 
         /**
+         * Restarts the database's idle timeout for this claim's transaction. A relay calls it while it waits for acks, so that
+         * the wait and a short pause of the JVM do not add up to that timeout. The relay still ends the claim within {@code maxHold}.
+         */
+        default void keepAlive() {}
+
+        /**
          * Takes published events out of the outbox, records failures, parks events behind failed ones, and ends the
          * claim.
          *

@@ -144,6 +144,7 @@ final class ClaimCycle {
             if (!transaction.isBusy() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
                 return;
             }
+            transaction.keepAlive(now);
             mailbox.await(Math.min(Math.min(left, POOL_CHECK_NANOS), sender.untilTimeout(now)));
         }
     }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ClaimTransaction implements AutoCloseable {
 
+    private static final int KEEP_ALIVES_PER_HOLD = 10;
+
     private final RelayContext relay;
     private final Reservations reservations;
     private final List<Batch> batches = new ArrayList<>();
@@ -21,6 +23,7 @@ final class ClaimTransaction implements AutoCloseable {
     private final Map<Batch, Integer> settledRows = new LinkedHashMap<>();
 
     private boolean settledAhead;
+    private long keptAliveAt;
 
     ClaimTransaction(RelayContext relay, Reservations reservations) {
         this.reservations = reservations;
@@ -35,6 +38,7 @@ final class ClaimTransaction implements AutoCloseable {
         if (claim.isPresent()) {
             open.put(batch, claim.get());
             batches.add(batch);
+            keptAliveAt = batch.openedAt;
             batch.openedAt = batches.get(0).openedAt;
         }
         return claim;
@@ -56,6 +60,17 @@ final class ClaimTransaction implements AutoCloseable {
     /** Writes the acks of claims that still await others. */
     void settleAhead() {
         open.forEach((batch, claim) -> settledAhead |= batch.settleAheadIn(claim));
+    }
+
+    /**
+     * The database ends a transaction that idles for the maximum hold, to free a frozen node's shards. Waiting for acks must not
+     * count towards that, or a short pause of the JVM at the end of the wait would end the session.
+     */
+    void keepAlive(long now) {
+        if (now - keptAliveAt >= relay.config().maxHold().toNanos() / KEEP_ALIVES_PER_HOLD) {
+            keptAliveAt = now;
+            open.values().stream().findFirst().ifPresent(Claim::keepAlive);
+        }
     }
 
     List<Batch> batches() {

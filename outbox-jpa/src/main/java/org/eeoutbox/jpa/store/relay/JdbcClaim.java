@@ -136,6 +136,13 @@ final class JdbcClaim implements Claim {
     }
 
     @Override
+    public void keepAlive() {
+        requireOpen();
+        transaction.run(
+                "keep its claim of " + shard, sql -> sql.exists(sql.syntax().selectValues("1")));
+    }
+
+    @Override
     public int settle(Outcome outcome) {
         requireOpen();
         part();

@@ -67,6 +67,11 @@ record ForgetfulStore(OutboxStore store, BooleanSupplier discards) implements Ou
         }
 
         @Override
+        public void keepAlive() {
+            claim.keepAlive();
+        }
+
+        @Override
         public int settle(Outcome outcome) {
             return claim.settle(kept(outcome));
         }
