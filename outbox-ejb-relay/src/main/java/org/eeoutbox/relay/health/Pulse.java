@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.relay.StoreBusyException;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
 
@@ -68,7 +69,8 @@ final class Pulse implements RelayListener {
 
     @Override
     public void storeFailed(Throwable cause) {
-        storeFails = true;
+        // A lock, such as that of an index build, meets all nodes alike. A load balancer must not remove them all.
+        storeFails = !(cause instanceof StoreBusyException);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package org.eeoutbox.jpa.dialect;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import org.eeoutbox.internal.consumer.DatabaseError;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +55,13 @@ public final class DatabaseErrors {
                 && !SqlErrors.isDenied(error)
                 && !SqlErrors.isCancelled(error)
                 && DIALECTS.stream().noneMatch(dialect -> dialect.isLockTimeout(error));
+    }
+
+    /** Whether a reachable database has ended a statement because of a lock or its duration. A network's timeout does not count. */
+    public static boolean isBusy(SQLException error) {
+        return (SqlErrors.isCancelled(error) || DIALECTS.stream().anyMatch(dialect -> dialect.isLockTimeout(error)))
+                && classify(error) != DatabaseError.UNAVAILABLE
+                && Causes.of(error).noneMatch(IOException.class::isInstance);
     }
 
     private static DatabaseError byStandard(SQLException error) {

@@ -17,6 +17,8 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.StoreBusyException;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -290,6 +292,7 @@ public final class JdbcOutboxStore implements OutboxStore {
     private OutboxStoreException failed(String what, SQLException e) {
         claims.forgetPositions();
         opened.doubt();
-        return new OutboxStoreException("The relay could not " + what + SqlErrors.describe(e), e);
+        String message = "The relay could not " + what + SqlErrors.describe(e);
+        return DatabaseErrors.isBusy(e) ? new StoreBusyException(message, e) : new OutboxStoreException(message, e);
     }
 }
