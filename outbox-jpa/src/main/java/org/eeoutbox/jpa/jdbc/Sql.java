@@ -88,7 +88,7 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
 
     public int update(String text, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = prepare(text)) {
-            return bind(limit(statement), parameters).executeUpdate();
+            return limited(bind(statement, parameters), statement::executeUpdate);
         }
     }
 
@@ -140,7 +140,7 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
 
     public void forEach(RowHandler handler, String text, Object... parameters) throws SQLException {
         try (PreparedStatement query = prepare(text)) {
-            read(bind(limit(query), parameters), handler);
+            read(limited(bind(query, parameters), query::executeQuery), handler);
         }
     }
 
@@ -153,7 +153,7 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         try (PreparedStatement query = prepare(text)) {
             // No query timeout, because MariaDB would count the handler's time too.
             syntax.stream(query);
-            read(bind(query, parameters), handler);
+            read(bind(query, parameters).executeQuery(), handler);
         }
     }
 
@@ -181,16 +181,20 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
     }
 
     /** A shorter timeout that the pool has set stays. */
-    private PreparedStatement limit(PreparedStatement statement) throws SQLException {
+    private <T> T limited(PreparedStatement statement, QueryTimer.Execution<T> execution) throws SQLException {
+        int seconds = ReadTimeout.querySeconds(connection);
+        QueryTimer timer = TimedConnection.timerFor(connection, statement).orElse(null);
+        if (timer != null && seconds > 0 && statement.getQueryTimeout() == 0) {
+            return timer.limit(timeoutSeconds == 0 ? seconds : Math.min(timeoutSeconds, seconds), execution);
+        }
         if (timeoutSeconds > 0) {
             statement.setQueryTimeout(timeoutSeconds);
         }
-        int seconds = ReadTimeout.querySeconds(connection);
         if (seconds > 0) {
             int current = statement.getQueryTimeout();
             statement.setQueryTimeout(current == 0 ? seconds : Math.min(current, seconds));
         }
-        return statement;
+        return execution.run();
     }
 
     private PreparedStatement bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
@@ -205,8 +209,8 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
         return statement;
     }
 
-    private static void read(PreparedStatement query, RowHandler handler) throws SQLException {
-        try (ResultSet row = query.executeQuery()) {
+    private static void read(ResultSet row, RowHandler handler) throws SQLException {
+        try (row) {
             while (row.next()) {
                 handler.accept(row);
             }

@@ -6,7 +6,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +29,7 @@ final class TimedConnection implements InvocationHandler {
     private final Connection connection;
     private final Connection driver;
     private final AdaptiveTimeout timeout;
+    private final boolean sharesTimer;
     private long lastCallAt;
 
     /** Each statement runs between two calls of its connection, so none has taken longer than this. */
@@ -34,21 +37,24 @@ final class TimedConnection implements InvocationHandler {
 
     private boolean closed;
 
-    private TimedConnection(Connection connection, Connection driver, AdaptiveTimeout timeout) {
+    private TimedConnection(Connection connection, Connection driver, AdaptiveTimeout timeout, boolean sharesTimer) {
         this.connection = connection;
         this.driver = driver;
         this.timeout = timeout;
+        this.sharesTimer = sharesTimer;
         this.lastCallAt = timeout.nanoTime();
     }
 
     /** Leaves a connection alone that has a timeout, refuses one, or may belong to the application's transaction. */
     static Connection of(Connection connection, AdaptiveTimeout timeout) {
         Connection driver;
+        boolean sharesTimer;
         try {
             driver = DriverConnection.of(connection).orElse(null);
             if (driver == null || driver.getNetworkTimeout() != 0 || !connection.getAutoCommit()) {
                 return connection;
             }
+            sharesTimer = QueryTimer.suits(driver);
             driver.setNetworkTimeout(SAME_THREAD, timeout.millis());
         } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not set a read timeout on a connection.", e);
@@ -57,7 +63,17 @@ final class TimedConnection implements InvocationHandler {
         return (Connection) Proxy.newProxyInstance(
                 TimedConnection.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                new TimedConnection(connection, driver, timeout));
+                new TimedConnection(connection, driver, timeout, sharesTimer));
+    }
+
+    /** The timer for a statement of any connection. Empty if the driver is to enforce the query timeout. */
+    static Optional<QueryTimer> timerFor(Connection connection, Statement statement) {
+        if (connection instanceof Proxy
+                && Proxy.getInvocationHandler(connection) instanceof TimedConnection timed
+                && timed.sharesTimer) {
+            return Optional.of(new QueryTimer(timed.driver, statement));
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.StoreBusyException;
 import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
@@ -105,7 +107,9 @@ abstract class ReadTimeoutContract {
         }
 
         network.silence();
-        assertThatThrownBy(() -> store.pending(CHANNELS)).isInstanceOf(OutboxStoreException.class);
+        assertThatThrownBy(() -> store.pending(CHANNELS))
+                .isInstanceOf(OutboxStoreException.class)
+                .isNotInstanceOf(StoreBusyException.class);
         network.pass();
 
         OutboxStore.Limits limits = new OutboxStore.Limits(10, 1 << 20, Duration.ofMinutes(1));
@@ -142,6 +146,29 @@ abstract class ReadTimeoutContract {
                 .ignoreExceptionsInstanceOf(SQLException.class)
                 .until(() -> query(timed, slowQuery()).equals(List.of("1")));
         assertThat(physical.getNetworkTimeout()).isZero();
+    }
+
+    @Test
+    void timerThreadsDoNotGrowWithThePool() throws SQLException {
+        DataSource timed = TimedSource.forRelay(pool);
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        List<Connection> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i < 12; i++) {
+                query(timed, "SELECT 1");
+                idle.add(physical);
+                physical = open();
+            }
+
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread ->
+                            !before.contains(thread) && thread.getName().matches("(?i).*timer.*"))
+                    .hasSizeLessThanOrEqualTo(1);
+        } finally {
+            for (Connection connection : idle) {
+                connection.close();
+            }
+        }
     }
 
     @Test
