@@ -106,7 +106,12 @@ public record EventOrder(Map<String, String> headers) {
                 .map(Long::valueOf);
     }
 
-    private Optional<Instant> time() {
+    /**
+     * When the event was fired.
+     *
+     * @return empty if its producer has given no valid time
+     */
+    public Optional<Instant> time() {
         try {
             return Optional.ofNullable(headers.get("ce.time"))
                     .map(text -> OffsetDateTime.parse(text).toInstant());

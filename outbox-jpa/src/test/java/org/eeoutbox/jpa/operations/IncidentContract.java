@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventCriteria;
@@ -179,6 +183,55 @@ abstract class IncidentContract extends StackTraceContract {
                 .asString()
                 .contains("external reader");
         assertThat(count("outbox_event")).isEqualTo(2);
+    }
+
+    @Test
+    void eventsParkedAfterThePreviewAreDiscardedIfItHasShownThemAndCountedOtherwise() throws SQLException {
+        for (String channel : List.of("orders@billing", "foreign@billing")) {
+            tables.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('" + channel + "', 1)");
+            tables.execute("INSERT INTO outbox_shard (channel, shard) VALUES ('" + channel + "', 0)");
+        }
+        park("orders", wrong("shown", 1), Map.of("ce.time", "2020-01-01T00:00:00Z"));
+        park("orders", wrong("older", 1), Map.of("ce.time", "2019-12-31T23:59:59Z"));
+        park("orders", wrong("newer", 1), Map.of("ce.time", "2020-01-02T00:00:00Z"));
+        park("orders", wrong("timeless", 1), Map.of("ce.time", "noon"));
+        park(
+                "orders",
+                wrong("request", 1),
+                Map.of(
+                        "ce.time",
+                        "2020-01-01T00:00:00Z",
+                        ReprocessRequest.HEADER,
+                        UUID.randomUUID().toString()));
+        park("orders", Event.of("sound", 1), Map.of("ce.time", "2020-01-01T00:00:00Z"));
+        park("foreign", wrong("foreign", 1), Map.of("ce.time", "2020-01-01T00:00:00Z"));
+        EventCriteria day = WRONG.between(Instant.parse("2020-01-01T00:00:00Z"), Instant.parse("2020-01-02T00:00:00Z"));
+
+        assertThat(operations.discardUnpublished(day, WHY, step -> {}).notes())
+                .singleElement()
+                .asString()
+                .contains("remain: 1.", "--include-parked");
+        for (EventCriteria unseen : List.of(
+                day.consumer("billing"),
+                day.channel("orders@billing"),
+                day.channel("foreign").includeParked())) {
+            assertThat(operations.discardUnpublished(unseen, WHY, step -> {}).notes())
+                    .singleElement()
+                    .asString()
+                    .contains("remain: 1.", "Preview again");
+        }
+        DiscardReport result = operations.discardUnpublished(day.includeParked(), WHY, step -> {});
+
+        assertThat(result.outcome()).isEqualTo(new BulkOutcome(1, 1, Map.of()));
+        assertThat(result.notes()).noneMatch(note -> note.contains("remain"));
+        assertThat(tables.rows("SELECT aggregateid FROM outbox_event"))
+                .containsExactlyInAnyOrder("older", "newer", "timeless", "request", "sound", "foreign");
+    }
+
+    private void park(String channel, Event event, Map<String, String> headers) throws SQLException {
+        tables.pending(event.in(0));
+        tables.execute("UPDATE outbox_event SET channel = '" + channel + "@billing', headers = '"
+                + Headers.toColumn(headers) + "' WHERE channel = 'orders'");
     }
 
     @Test

@@ -11,8 +11,11 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.tables.Copies;
@@ -79,13 +82,29 @@ public final class UnpublishedDiscard {
         Instant until = criteria.until().filter(now::isAfter).orElse(now);
         Fragment selection = operator.run("find events", session -> EventQuery.inAnyState(session, criteria))
                 .and("e.occurred_at < ?", until);
+        discardAll(selection, channel -> !Copies.isCopy(channel));
+        // An event can be parked until its own row is deleted, so copies come last. The newer ones go first,
+        // since deleting the copy that blocks them would release them to their consumer.
+        CopiesOutsideSelection copies =
+                operator.run("find parked events", session -> CopiesOutsideSelection.find(session, criteria, until));
+        copies.toDelete().forEach((shard, ids) -> {
+            for (List<UUID> chunk : Chunks.of(ids, STEP)) {
+                discardIn(shard, Fragment.in("e.id", chunk));
+            }
+        });
+        discardAll(selection, Copies::isCopy);
+        return operator.run("list the registered consumers", session -> report(session, until, copies.notes()));
+    }
+
+    private void discardAll(Fragment selection, Predicate<String> onChannel) {
         // Scheduled events come first, since they move to another shard when they are due.
         for (String shards : List.of("e.shard = ?", "e.shard <> ?")) {
             for (ShardId shard : shardsWith(selection.and(shards, ScheduledEvents.SHARD))) {
-                discardIn(shard, selection);
+                if (onChannel.test(shard.channel())) {
+                    discardIn(shard, selection);
+                }
             }
         }
-        return operator.run("list the registered consumers", session -> report(session, until));
     }
 
     /** Uses one statement, which sees a moving row in one of the tables. */
@@ -193,13 +212,14 @@ public final class UnpublishedDiscard {
         gaps += step.gaps();
     }
 
-    private DiscardReport report(Session session, Instant until) throws SQLException {
+    private DiscardReport report(Session session, Instant until, List<String> remaining) throws SQLException {
         List<String> notes = new ArrayList<>();
         if (done > 0) {
             StringJoiner states = new StringJoiner(", ", "By state: ", ".");
             deletedByState.forEach((state, count) -> states.add(count + " " + state));
             notes.add(states.toString());
         }
+        notes.addAll(remaining);
         for (String channel : channels) {
             if (!session.isRelayPaused(channel) && !session.stoppedChannels().containsKey(channel)) {
                 notes.add("The channel '" + channel

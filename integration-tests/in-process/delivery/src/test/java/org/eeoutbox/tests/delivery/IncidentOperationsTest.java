@@ -9,9 +9,11 @@ import static org.eeoutbox.tests.delivery.SickConsumers.shipped;
 
 import java.net.ConnectException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -95,6 +97,31 @@ class IncidentOperationsTest extends SickConsumerCase {
         passTimeUntil(Duration.ZERO, () -> billed().contains("a6") && shipped().contains("a6"));
         assertThat(billed()).containsExactly("a1", "a2", "a4", "a6");
         assertThat(shipped()).hasSize(6);
+    }
+
+    @Test
+    void anEventThatIsParkedAfterThePreviewIsDiscardedToo() {
+        nodes.start();
+        fire("orders", A, 1);
+        assertDrained(A, 1);
+        outbox.operations().pause("orders", WHY);
+        fire("orders", A, 2);
+        EventCriteria wrong = ALL.channel("orders").includeParked();
+        DiscardReport preview = outbox.operations().discardUnpublished(wrong, WHY.asDryRun(), step -> {});
+        goDown();
+        outbox.operations().resume("orders", WHY);
+        fire("orders", A, 3);
+        eventually()
+                .until(() -> Effects.strings("SELECT id FROM outbox_published").size() == 3
+                        && Effects.strings("SELECT id FROM outbox_waiting").size() == 2);
+
+        DiscardReport result =
+                outbox.operations().discardUnpublished(wrong.between(Instant.EPOCH, preview.until()), WHY, step -> {});
+
+        assertThat(result.outcome()).isEqualTo(preview.outcome());
+        recover();
+        passTimeUntil(Duration.ofHours(1), () -> billed().contains("a3"));
+        assertThat(billed()).containsExactly("a1", "a3");
     }
 
     private List<String> failThirty(String channel) {
