@@ -62,6 +62,10 @@ abstract class BaseCommand implements Callable<Integer> {
         return ((Outboxctl) requireNonNull(spec).root().userObject()).environment();
     }
 
+    final CommandSpec spec() {
+        return requireNonNull(spec);
+    }
+
     final PrintWriter out() {
         return requireNonNull(spec).commandLine().getOut();
     }

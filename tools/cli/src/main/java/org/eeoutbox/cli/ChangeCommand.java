@@ -3,6 +3,7 @@ package org.eeoutbox.cli;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
+import java.util.TreeSet;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -32,7 +33,21 @@ abstract class ChangeCommand extends DatabaseCommand {
 
     @Override
     final int run(OutboxOperations operations, Report report) {
-        return change(operations, intent(), report);
+        if (criteria().hasOnlyTimes()) {
+            tell(Texts.lines(
+                    "outboxctl: apart from the time, no filter limits this command. It applies to every channel ("
+                            + String.join(", ", new TreeSet<>(database().channels())) + ")."));
+        }
+        int exitCode = change(operations, intent(), report);
+        if (dryRun && exitCode == 0 && needsYes() && !isJson() && !printsConfirmedCommand()) {
+            tell(new ConfirmedCommand(spec()).advice("outboxctl: to make this change"));
+        }
+        return exitCode;
+    }
+
+    /** Whether a dry run's result already includes the {@link ConfirmedCommand}. */
+    boolean printsConfirmedCommand() {
+        return false;
     }
 
     /** Looks at the reason before the database is asked for anything. */

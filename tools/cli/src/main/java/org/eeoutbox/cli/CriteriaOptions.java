@@ -61,6 +61,13 @@ final class CriteriaOptions {
                 .allMatch(value -> value == null);
     }
 
+    /** Whether there is a time, but nothing that tells one event from another of that period. */
+    boolean hasOnlyTimes() {
+        return (from != null || until != null)
+                && Stream.of(tenant, channel, consumer, aggregateType, aggregateId, type, errorKind)
+                        .allMatch(value -> value == null);
+    }
+
     boolean hasUntil() {
         return until != null;
     }

@@ -52,10 +52,26 @@ final class DiscardCommand extends QuarantineCommand {
             }
             return exitCode;
         }
+        if (!intent.dryRun()
+                && criteria().hasOnlyTimes()
+                && Terminal.declines("Delete the unpublished events of every channel?", environment())) {
+            tell("outboxctl: nothing changed. Add a filter such as --channel, and preview it with --dry-run.");
+            return Outboxctl.NOT_DONE;
+        }
         DiscardReport result = operations.discardUnpublished(criteria().in(EventState.WAITING), intent, this::progress);
         name(result.affected());
         report.discard(result, intent.dryRun());
+        if (intent.dryRun() && result.outcome().done() > 0 && !isJson()) {
+            ConfirmedCommand command = new ConfirmedCommand(spec());
+            command.setUntil(result.until());
+            out().println(command.advice("To delete these events and no newer ones"));
+        }
         return exitCode(result.outcome());
+    }
+
+    @Override
+    boolean printsConfirmedCommand() {
+        return includeUnpublished;
     }
 
     @Override

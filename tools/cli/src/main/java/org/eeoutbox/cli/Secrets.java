@@ -13,9 +13,16 @@ final class Secrets {
 
     private static final Pattern PASSWORD = Pattern.compile("(?i)password=([^&;]+)|//[^:/]*:(.+)@");
     private static final Pattern CONNECTION = Pattern.compile("(?is).*(://|jdbc:|password=|:.*@).*");
+    private static final Pattern ANY_SECRET =
+            Pattern.compile("(?is)(pass|pwd|secret|token|credential)\\w*\\s*=|//.*:.*@");
     private static final String MASK = "***";
 
     private Secrets() {}
+
+    /** Whether a URL may contain a password or a token. */
+    static boolean mayBeIn(String url) {
+        return ANY_SECRET.matcher(url).find();
+    }
 
     /** Hides URLs, and a value that was passed to {@code --password} by mistake. */
     static String hideArguments(String message, List<String> arguments) {

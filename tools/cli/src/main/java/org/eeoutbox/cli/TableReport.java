@@ -203,8 +203,5 @@ final class TableReport implements Report {
     public void discard(DiscardReport result, boolean dryRun) {
         bulk(result.outcome(), result.affected(), dryRun);
         result.notes().forEach(note -> out.println(Texts.cell(note, Integer.MAX_VALUE)));
-        if (dryRun && result.outcome().done() > 0) {
-            out.println("To delete these events and no newer ones, use: --until " + result.until() + " --yes");
-        }
     }
 }
