@@ -211,7 +211,9 @@ public interface OutboxOperations {
      * that loses its newest event while it keeps an earlier unpublished one: its next event follows a gap. The report counts those.
      *
      * @param criteria in any state but {@link EventState#PUBLISHED}; all three are searched. Times mean when an event was fired or
-     *     parked, and a consumer means only its parked events. Events that occur after the call began never match
+     *     parked, and a consumer means only its parked events. Events that occur after the call began never match. An event that
+     *     is parked after the end time still matches if the criteria cover both its own channel and its parked events; otherwise the
+     *     report counts it in a note
      * @param intent the reason, and whether this is a dry run
      * @param progress gets the totals after every transaction, on the caller's thread
      * @return what was done
