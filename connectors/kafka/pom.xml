@@ -14,7 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.kafka</automatic.module.name>
-    <it.smoke>PipelineOrderIT</it.smoke>
+    <it.smoke>PipelineOrderIT, ConnectionAdviceIT</it.smoke>
     <unit.smoke>smoke</unit.smoke>
   </properties>
 

@@ -7,8 +7,8 @@ final class BrokerUnreachableException extends TimeoutException {
 
     private static final long serialVersionUID = 1L;
 
-    BrokerUnreachableException(String servers) {
+    BrokerUnreachableException(String servers, String loginAdvice) {
         super("Kafka has not answered at " + servers
-                + ". Check that it is running, and that 'security.protocol' matches its listener.");
+                + ". Check that it is running, and that 'security.protocol' matches its listener." + loginAdvice);
     }
 }

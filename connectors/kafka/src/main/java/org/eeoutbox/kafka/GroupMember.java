@@ -39,6 +39,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     private static final Duration CLOSE = Duration.ofSeconds(2);
     private static final long RUNNING_CALLS_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long REREAD_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SLOW_JOIN_NANOS = TimeUnit.SECONDS.toNanos(8);
     private static final long REVIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Only that method gives the leader epoch of a transaction marker, and kafka-clients 3.9 lacks it. */
@@ -133,6 +134,18 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
         state.surveyed(survey);
         if (settings.group().isEmpty() && survey.failure() == null) {
             takeAllPartitions(survey);
+        }
+        if (!joined) {
+            investigateJoin(survey);
+        }
+    }
+
+    /** Collects the facts for the status, in case this consumer never joins its group. */
+    private void investigateJoin(Survey survey) {
+        if (survey.failure() instanceof RetriableException && !state.hasReachedBroker()) {
+            state.advertised(AdvertisedAddresses.find(consumer, settings));
+        } else if (survey.failure() == null && survey.beganAfter(commits.provenAt() + SLOW_JOIN_NANOS)) {
+            surveys.askWhetherOffsetsTopicIsMissing(state::offsetsTopicMissing);
         }
     }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
@@ -118,7 +117,7 @@ final class KafkaPublisher implements AutoCloseable {
         }
         try {
             if (producer == null) {
-                producer = new OrderedProducer(settings.properties());
+                producer = new OrderedProducer(settings);
             }
             producer.send(submission);
         } catch (SendAbortedException e) {
@@ -136,15 +135,16 @@ final class KafkaPublisher implements AutoCloseable {
     }
 
     /** The client's message about a malformed login can quote a part of the password. */
-    private static IOException creationFailure(KafkaException failure) {
+    private IOException creationFailure(KafkaException failure) {
         String prefix = "Cannot create the Kafka producer: ";
         if (Causes.of(failure)
                 .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("JAAS config"))) {
             return new IOException(prefix
                     + "'sasl.jaas.config' is malformed. Check that it ends with a semicolon, and that its"
-                    + " secrets have no line break and no quote without a backslash.");
+                    + " secrets have no line break and no quote without a backslash." + settings.loginAdvice());
         }
-        return new IOException(prefix + Objects.requireNonNullElse(failure.getCause(), failure), failure);
+        return new IOException(
+                prefix + Objects.requireNonNullElse(failure.getCause(), failure) + settings.loginAdvice(), failure);
     }
 
     /** The client expires nothing while it waits for a producer id. */
@@ -163,7 +163,7 @@ final class KafkaPublisher implements AutoCloseable {
     private boolean expire(SubmittedRecords submission) {
         boolean overdue = submission.isOlderThan(timeoutMillis);
         if (overdue) {
-            submission.nackPending(new TimeoutException("Kafka has not acked within " + timeoutMillis + " ms."));
+            submission.nackPending(submission.timeout("Kafka has not acked within " + timeoutMillis + " ms."));
         }
         return overdue;
     }

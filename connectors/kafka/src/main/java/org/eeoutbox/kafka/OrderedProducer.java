@@ -2,11 +2,13 @@ package org.eeoutbox.kafka;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -35,12 +37,15 @@ final class OrderedProducer {
     private final StringSerializer keys = new StringSerializer();
     private final Producer<String, byte[]> client;
     private final String servers;
+    private final String loginAdvice;
     private volatile boolean stopped;
 
     /** Confined to the network thread, which cannot rely on a close that the owner has only begun. */
     private boolean closedInCallback;
 
-    OrderedProducer(Map<String, Object> properties) {
+    OrderedProducer(ProducerSettings settings) {
+        Map<String, Object> properties = settings.properties();
+        loginAdvice = settings.loginAdvice();
         keys.configure(properties, true);
         servers = String.valueOf(properties.get("bootstrap.servers"));
         client = new KafkaProducer<>(properties);
@@ -61,7 +66,8 @@ final class OrderedProducer {
      * @throws KafkaException if the topic's metadata is unavailable; nothing was sent
      */
     void send(SubmittedRecords submission) {
-        int partitions = partitionCount(submission.topic());
+        List<PartitionInfo> partitions = partitionsOf(submission.topic());
+        submission.sentTo(partitions);
         int[] successors = submission.successors();
         Integer[] pinned = new Integer[successors.length];
         for (int i = 0; i < successors.length; i++) {
@@ -69,7 +75,7 @@ final class OrderedProducer {
             int next = successors[i];
             if (next >= 0) {
                 if (pinned[i] == null) {
-                    pinned[i] = defaultPartition(record, partitions);
+                    pinned[i] = defaultPartition(record, partitions.size());
                 }
                 pinned[next] = pinned[i];
             }
@@ -84,12 +90,12 @@ final class OrderedProducer {
         }
     }
 
-    private int partitionCount(String topic) {
+    private List<PartitionInfo> partitionsOf(String topic) {
         try {
-            return client.partitionsFor(topic).size();
+            return client.partitionsFor(topic);
         } catch (AuthenticationException e) {
             stopped = true; // After a failed first login the client never sends (KAFKA-20237).
-            throw e;
+            throw loginAdvice.isEmpty() ? e : new AuthenticationException("The login failed." + loginAdvice, e);
         } catch (KafkaException e) {
             throw stopped ? new SendAbortedException() : explain(e);
         }
@@ -98,7 +104,7 @@ final class OrderedProducer {
     /** The client blames the topic for each such timeout. If the topic is missing, the broker's response is the cause. */
     private KafkaException explain(KafkaException failure) {
         return failure instanceof TimeoutException && failure.getCause() == null
-                ? new BrokerUnreachableException(servers)
+                ? new BrokerUnreachableException(servers, loginAdvice)
                 : failure;
     }
 
@@ -159,8 +165,17 @@ final class OrderedProducer {
                 close();
             }
         } finally {
-            submission.nack(index, aborted ? new SendAbortedException() : failure);
+            submission.nack(index, aborted ? new SendAbortedException() : withLeaders(submission, failure));
         }
+    }
+
+    /** A timeout with a cause stays as it is, because the relay classifies it by that cause. */
+    private static Exception withLeaders(SubmittedRecords submission, Exception failure) {
+        if (failure.getClass() != TimeoutException.class || failure.getCause() != null) {
+            return failure;
+        }
+        String message = String.valueOf(failure.getMessage());
+        return submission.timeout(message.endsWith(".") ? message : message + ".");
     }
 
     /** The client uses the base class for a forced close, a fatal state, and the neighbours of an invalid record. */

@@ -21,10 +21,12 @@ final class ProducerSettings {
     static final String REQUESTS = ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
 
     private final String channel;
+    private final String loginAdvice;
     private final Map<String, Object> properties;
     private final Map<String, Object> parsed;
 
-    private ProducerSettings(String channel, Map<String, Object> properties) {
+    private ProducerSettings(String channel, Map<String, Object> properties, String loginAdvice) {
+        this.loginAdvice = loginAdvice;
         this.channel = channel;
         this.properties = Map.copyOf(properties);
         Map<String, Object> literal = new HashMap<>(properties);
@@ -66,17 +68,22 @@ final class ProducerSettings {
         properties.put("acks", "all");
         properties.put("enable.idempotence", "true");
         properties.put(REQUESTS, "1");
-        return new ProducerSettings(channel, properties);
+        return new ProducerSettings(channel, properties, ConnectionAdvice.forOutgoingLogin(channel));
     }
 
     ProducerSettings with(Map<String, String> overrides) {
         Map<String, Object> changed = new HashMap<>(properties);
         changed.putAll(overrides);
-        return new ProducerSettings(channel, changed);
+        return new ProducerSettings(channel, changed, loginAdvice);
     }
 
     String channel() {
         return channel;
+    }
+
+    /** Ends the message of a failure to connect or log in; often empty. */
+    String loginAdvice() {
+        return loginAdvice;
     }
 
     Map<String, Object> properties() {

@@ -61,6 +61,7 @@ final class ReceiverSettings extends AttributeReader {
             "partitions");
 
     private final String channel;
+    private final String loginAdvice;
     private final List<String> topics;
     private final @Nullable Pattern pattern;
     private final FailureStrategy failureStrategy;
@@ -87,6 +88,7 @@ final class ReceiverSettings extends AttributeReader {
         warnOfOffsets();
         properties = Map.copyOf(readProperties(config, defaultServers));
         parsed = parse(properties);
+        loginAdvice = ConnectionAdvice.forIncomingLogin(channel);
     }
 
     /** What a channel reads besides the consumer's properties. */
@@ -223,6 +225,11 @@ final class ReceiverSettings extends AttributeReader {
 
     String channel() {
         return channel;
+    }
+
+    /** Ends the message of a failure to connect or log in; often empty. */
+    String loginAdvice() {
+        return loginAdvice;
     }
 
     /** Empty for a view in memory, of which each node reads all partitions. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides from the evidence whether a channel receives, and reports that to its status and the log. It does while its topics
  * exist, its group's coordinator answers, and the leader of each of its partitions does. Confined to the polling thread, except
- * for {@link #blocked}.
+ * for {@link #blocked} and {@link #offsetsTopicMissing}.
  */
 final class ReceiverState {
 
@@ -46,7 +47,8 @@ final class ReceiverState {
     private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int NAMED_PARTITIONS = 5;
-    private static final String CHECK = "check the brokers, 'bootstrap.servers' and 'security.protocol'.";
+    private static final String CHECK =
+            "check the brokers, their 'advertised.listeners', 'bootstrap.servers' and 'security.protocol'.";
 
     private final ReceiverSettings settings;
     private final OwnedPartitions partitions;
@@ -58,6 +60,10 @@ final class ReceiverState {
     private @Nullable Survey survey;
     private long answeredAt;
     private long missingSince;
+    private boolean reachedBroker;
+    private Set<String> advertised = Set.of();
+    private long advertisedAt;
+    private volatile boolean offsetsTopicMissing;
 
     ReceiverState(ReceiverSettings settings, OwnedPartitions partitions, StatusReporter status, LongSupplier clock) {
         this.settings = settings;
@@ -71,6 +77,9 @@ final class ReceiverState {
     /** A new consumer has no evidence. */
     void opened() {
         survey = null;
+        reachedBroker = false;
+        advertised = Set.of();
+        offsetsTopicMissing = false;
         answeredAt = clock.getAsLong();
     }
 
@@ -80,9 +89,27 @@ final class ReceiverState {
         }
         if (next.failure() == null) {
             answeredAt = next.startedAt();
+            reachedBroker = true;
         }
         survey = next;
         emptyTopics.surveyed(next, partitions.ids());
+    }
+
+    /** Whether a survey of this consumer has succeeded, which proves its login and an advertised address. */
+    boolean hasReachedBroker() {
+        return reachedBroker;
+    }
+
+    /** Notes the leaders' addresses. An empty set changes nothing, since the client forgets them whenever it bootstraps again. */
+    void advertised(Set<String> addresses) {
+        if (!addresses.isEmpty() && !addresses.equals(advertised)) {
+            advertised = addresses;
+            advertisedAt = clock.getAsLong();
+        }
+    }
+
+    void offsetsTopicMissing(boolean missing) {
+        offsetsTopicMissing = missing;
     }
 
     /** Lasts until the record is finished, or the partition has moved. */
@@ -120,6 +147,7 @@ final class ReceiverState {
         // A missing topic comes last, since it leaves the node ready. But a member without partitions may then never
         // join.
         Optional<Problem> problem = missing.filter(topic -> owned.isEmpty())
+                .or(() -> joined || reachedBroker ? Optional.empty() : silentBrokers(now))
                 .or(() -> silentCoordinator(joined, commits))
                 .or(() -> owned.isEmpty() ? silentBrokers(now) : silentPartitions(owned, now))
                 .or(() -> blockage(now))
@@ -173,10 +201,21 @@ final class ReceiverState {
                         || OwnedPartitions.offsets(partitions.all()).isEmpty())) {
             return Optional.empty();
         }
+        boolean brokersAnswer = survey != null && survey.failure() == null;
+        if (brokersAnswer && !joined && offsetsTopicMissing) {
+            String text =
+                    "The group '" + settings.group().get() + "' has no coordinator, because Kafka has not created '"
+                            + Surveys.OFFSETS_TOPIC + "'. By default that needs three brokers; on a single one, set"
+                            + " 'offsets.topic.replication.factor=1'.";
+            return Optional.of(new Problem("coordinator", text, commits.provenAt()));
+        }
+        String check = brokersAnswer
+                ? "check that the partitions of '" + Surveys.OFFSETS_TOPIC + "' have leaders that this node can reach."
+                : CHECK;
         Throwable cause = commits.failure();
         String text = "The coordinator of the group '" + settings.group().get() + "' does not respond, or the group is"
                 + " still rebalancing, as it does for up to 'session.timeout.ms' after a member has crashed. If this"
-                + " lasts, " + CHECK + (cause == null ? "" : " The last commit failed with " + cause);
+                + " lasts, " + check + (cause == null ? "" : " The last commit failed with " + cause);
         return Optional.of(new Problem("unreachable", text, commits.provenAt()));
     }
 
@@ -188,9 +227,21 @@ final class ReceiverState {
     }
 
     private Problem unanswered(Throwable failure, long since) {
-        return failure instanceof RetriableException
-                ? new Problem("unreachable", "No broker answers. If this lasts, " + CHECK, since)
-                : new Problem(kindOf(failure), explain(failure), since);
+        if (!(failure instanceof RetriableException)) {
+            return new Problem(kindOf(failure), explain(failure), since);
+        }
+        // An earlier survey may have failed only because the broker was still starting.
+        if (!reachedBroker && !advertised.isEmpty() && survey != null && survey.beganAfter(advertisedAt)) {
+            return new Problem(
+                    "advertised",
+                    "Only the bootstrap server has answered." + ConnectionAdvice.forAdvertised(advertised),
+                    since);
+        }
+        return new Problem("unreachable", "No broker answers. If this lasts, " + CHECK + unprovenLogin(), since);
+    }
+
+    private String unprovenLogin() {
+        return reachedBroker ? "" : settings.loginAdvice();
     }
 
     private Optional<Problem> silentPartitions(List<Partition> owned, long now) {
@@ -294,13 +345,14 @@ final class ReceiverState {
         return switch (kindOf(failure)) {
             case "login" ->
                 quotesLogin(failure)
-                        ? "'sasl.jaas.config' is malformed. Check its quotes and its final semicolon."
-                        : "The login failed. Check the channel's 'sasl.*' and 'ssl.*' attributes. " + cause;
+                        ? "'sasl.jaas.config' is malformed. Check its quotes and its final semicolon." + unprovenLogin()
+                        : "The login failed. Check the channel's 'sasl.*' and 'ssl.*' attributes." + unprovenLogin()
+                                + " " + cause;
             case "rights" -> "Its user needs the right to read the topics and the group. " + cause;
             case "instance" ->
                 "Another member of the group has the same " + instanceId() + ". Give each node its own. After a crash,"
                         + " that member is this node's former process, and leaves when its session has expired.";
-            default -> cause.toString();
+            default -> cause + unprovenLogin();
         };
     }
 

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.eeoutbox.spi.broker.SendBatch;
 
 /** The records of one message, all for one topic. Reports only the first outcome of each. Thread-safe. */
@@ -22,6 +24,7 @@ final class SubmittedRecords {
     private final AtomicIntegerArray outcomes;
     private final AtomicInteger pending;
     private final long startNanos = System.nanoTime();
+    private volatile List<PartitionInfo> partitions = List.of();
 
     @SuppressWarnings("unchecked") // The binding has created them.
     SubmittedRecords(SendBatch batch) {
@@ -47,6 +50,16 @@ final class SubmittedRecords {
             successors[i] = Objects.requireNonNullElse(next.put(records.get(i).key(), i), -1);
         }
         return successors;
+    }
+
+    /** Notes the topic's partitions, as the producer knew them at the send. */
+    void sentTo(List<PartitionInfo> known) {
+        partitions = known;
+    }
+
+    /** A timeout that names the addresses of the topic's leaders, which the client's own messages omit. */
+    TimeoutException timeout(String sentence) {
+        return new TimeoutException(sentence + ConnectionAdvice.forAdvertised(ConnectionAdvice.leaders(partitions)));
     }
 
     boolean isOlderThan(long millis) {

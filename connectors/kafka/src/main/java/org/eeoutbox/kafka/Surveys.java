@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * them implies. Confined to the polling thread.
  */
 final class Surveys implements AutoCloseable {
+
+    static final String OFFSETS_TOPIC = "__consumer_offsets";
 
     private static final int TIMEOUT_MILLIS = 4_000;
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -92,6 +95,20 @@ final class Surveys implements AutoCloseable {
             close();
         }
         return Optional.of(survey);
+    }
+
+    /**
+     * Asks whether the topic is missing whose leaders coordinate the groups. The answer comes on another thread, and is false if this
+     * user may not describe that topic.
+     */
+    void askWhetherOffsetsTopicIsMissing(Consumer<Boolean> answer) {
+        if (admin != null) {
+            whenAll(
+                    admin.describeTopics(List.of(OFFSETS_TOPIC), new DescribeTopicsOptions().timeoutMs(TIMEOUT_MILLIS))
+                            .topicNameValues(),
+                    (name, found) -> answer.accept(false),
+                    (name, cause) -> answer.accept(cause instanceof UnknownTopicOrPartitionException));
+        }
     }
 
     private CompletableFuture<Survey> begin(long now, Set<TopicPartition> owned) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * takes all of these keys or none, so that a password never goes to another cluster.
  */
 @NullMarked
-final class SharedKafkaLogin {
+public final class SharedKafkaLogin {
 
     private static final String PREFIX = "kafka.";
     private static final String CONNECTOR = "outbox-kafka";
@@ -27,6 +28,33 @@ final class SharedKafkaLogin {
             Pattern.compile("(mp\\.messaging\\..+|quarkus\\.kafka.streams)\\.bootstrap.servers");
 
     private SharedKafkaLogin() {}
+
+    /**
+     * Finds out whether an outgoing channel takes the shared login.
+     *
+     * @param config the application's configuration
+     * @param channel the channel's name
+     * @return true if it does
+     */
+    public static boolean appliesToOutgoing(Config config, String channel) {
+        return appliesTo(new ChannelProperties(config, MessagingKeys.channel(channel), Map.of()));
+    }
+
+    /**
+     * Finds out whether an incoming channel takes the shared login, or inherits it as a loopback channel.
+     *
+     * @param config the application's configuration
+     * @param channel the channel's name
+     * @return true if it does
+     */
+    public static boolean appliesToIncoming(Config config, String channel) {
+        ChannelProperties incoming = new ChannelProperties(config, MessagingKeys.incoming(channel), Map.of());
+        if (!channel.endsWith(ChannelProperties.LOOPBACK)) {
+            return appliesTo(incoming);
+        }
+        String outgoing = channel.substring(0, channel.length() - ChannelProperties.LOOPBACK.length());
+        return appliesToOutgoing(config, outgoing) && !hasOwnConnection(incoming, new ConfigReader(config));
+    }
 
     static Optional<String> value(ChannelProperties channel, String attribute) {
         return SECURITY.matcher(attribute).matches()

@@ -76,16 +76,27 @@ class SharedKafkaLoginTest {
                 .containsKey("ssl.engine.factory.class");
     }
 
+    @Test
+    void aLoopbackChannelIsKnownToShareTheLoginOfItsOutgoingOne() {
+        assertThat(SharedKafkaLogin.appliesToIncoming(config("kafka.acks=0"), "orders-loopback"))
+                .isTrue();
+        assertThat(SharedKafkaLogin.appliesToIncoming(config(CHANNEL + "security.protocol=SSL"), "orders-loopback"))
+                .isFalse();
+    }
+
     private Map<String, String> attributes(String settings, Map<String, String> inherited) {
+        return new ChannelProperties(config(settings), CHANNEL, Map.of(), inherited).attributes();
+    }
+
+    private Config config(String settings) {
         for (String setting : settings.split(" ", -1)) {
             String[] pair = setting.split("=", 2);
             keys.put(pair[0], pair[1]);
         }
-        Config config = new SmallRyeConfigBuilder()
+        return new SmallRyeConfigBuilder()
                 .withSources(
                         new PropertiesConfigSource(keys, "test", 100),
                         new EnvConfigSource(Map.of("KAFKA_SASL_JAAS_CONFIG", "login"), 300))
                 .build();
-        return new ChannelProperties(config, CHANNEL, Map.of(), inherited).attributes();
     }
 }
