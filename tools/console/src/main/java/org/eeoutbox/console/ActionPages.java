@@ -5,11 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ListedEvent;
+import org.eeoutbox.spi.AesGcmProtector;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
 record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
@@ -87,8 +90,14 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                         .with("encoding", content.encoding())
                         .with("contentType", content.contentType())
                         .with("headers", content.headers()));
+        html.put("ciphertext", isCiphertext(content.contentType(), content.encoding()));
+        html.put("shellReason", ShellWord.of(Log.oneLine(in.optional("reason").orElse(""))));
         html.put("title", "Payload");
         html.finish(200, "content");
+    }
+
+    private static boolean isCiphertext(String contentType, String encoding) {
+        return contentType.equals(AesGcmProtector.CONTENT_TYPE) && !encoding.equals("none");
     }
 
     private Parameters ofRow(Parameters in) {
@@ -140,6 +149,11 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
     private void describe(Parameters in) {
         Parameters target = target(in);
         html.putInput(action, in);
+        html.put(
+                "ciphertext",
+                isCiphertext(
+                        in.optional("contentType").orElse(""),
+                        in.optional("encoding").orElse("")));
         html.put("title", action.title);
         html.put("description", action.description);
         html.put("bulk", action.isBulk());
