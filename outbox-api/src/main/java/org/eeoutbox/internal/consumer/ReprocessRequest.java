@@ -30,7 +30,10 @@ public final class ReprocessRequest {
     /** What the producer's row had in the columns that a request changes: its time, sequence and previous sequence. */
     private static final String ROW = "outbox.row";
 
-    private static final Set<String> OWN = Set.of(HEADER, ROW, ParkingChannel.ORIGINAL_ID);
+    /** Marks a request for an event that the consumer has missed. */
+    private static final String MISSED = "outbox.missed";
+
+    private static final Set<String> OWN = Set.of(HEADER, ROW, MISSED, ParkingChannel.ORIGINAL_ID);
 
     private ReprocessRequest() {}
 
@@ -64,6 +67,7 @@ public final class ReprocessRequest {
     public static Map<String, String> ofCopy(UUID request, Map<String, String> copy) {
         Map<String, String> headers = new TreeMap<>(copy);
         headers.remove(ParkingChannel.FAILURE);
+        headers.remove(MISSED);
         headers.put(HEADER, request.toString());
         return headers;
     }
@@ -83,10 +87,35 @@ public final class ReprocessRequest {
                         .append(sequence)
                         .append(' ')
                         .append(event.previousSequence().orElse(0)));
+        headers.remove(MISSED);
         headers.put(ROW, row.toString());
         headers.put(ParkingChannel.ORIGINAL_ID, event.id().toString());
         headers.put(HEADER, request.toString());
         return headers;
+    }
+
+    /**
+     * Builds a request for an event that the consumer has missed. The event's own inbox key decides whether it takes effect. Releases
+     * up to 8 use the request's key instead, so it must not be stored for an event whose key the inbox has.
+     *
+     * @param request its id
+     * @param event as it was published
+     * @return the request's headers
+     */
+    public static Map<String, String> ofMissed(UUID request, OutboxEvent event) {
+        Map<String, String> headers = ofEvent(request, event);
+        headers.put(MISSED, "true");
+        return headers;
+    }
+
+    /**
+     * Tells a request to repeat an effect from a parked copy, and from a request for a missed event.
+     *
+     * @param headers of a row on a consumer's channel
+     * @return whether the row has an {@linkplain #inboxKey inbox key} of its own
+     */
+    public static boolean repeatsEffect(Map<String, String> headers) {
+        return isMarked(headers) && !headers.containsKey(MISSED);
     }
 
     /**

@@ -112,7 +112,7 @@ public final class CopyDelivery extends Delivery {
     /** Why a copy has to stay for another version of its consumer, if it has to. */
     public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy) {
         if (isRequest(copy)) {
-            return takes(consumer, copy)
+            return takes(consumer, copy) || isMissedSubtype(consumer, copy.message())
                     ? Optional.empty()
                     : Optional.of("It is to be reprocessed, and the consumer of the deployment that found it does not"
                             + " take its type.");
@@ -124,6 +124,14 @@ public final class CopyDelivery extends Delivery {
                 ? Optional.empty()
                 : Optional.of("It was parked for " + method
                         + ", and the consumer of the deployment that found it does not take it.");
+    }
+
+    /** Missed events are selected by their type, so they include the subtypes that the consumer ignores. */
+    private static boolean isMissedSubtype(TypedConsumer consumer, OutboxMessage request) {
+        return !ReprocessRequest.repeatsEffect(request.headers())
+                && consumer.types()
+                        .filter(types -> types.contains(request.type()))
+                        .isPresent();
     }
 
     private static boolean takes(TypedConsumer consumer, OutboxEvent copy) {
@@ -207,7 +215,8 @@ public final class CopyDelivery extends Delivery {
             }
         }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
-        Action action = consumer.call(entry, route, subject, request ? Optional.of(row.id()) : Optional.empty(), watch);
+        boolean repeats = ReprocessRequest.repeatsEffect(row.message().headers());
+        Action action = consumer.call(entry, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), watch);
         consumer.log().recovery(entry, event, copy);
         return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
     }

@@ -117,7 +117,7 @@ public record LinkedRow(
 
     /** Whether it is an operator's request to process an event again. */
     public boolean isRequest() {
-        return ReprocessRequest.isMarked(headers);
+        return ReprocessRequest.repeatsEffect(headers);
     }
 
     /** Whether a copy only keeps its aggregate's order, since its consumer has no method for the event. */
