@@ -311,6 +311,26 @@ public interface OutboxOperations {
     BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
+     * Delivers published events to one {@code @Idempotent} consumer that has missed them, as in a {@link ConsumerGap}. No other
+     * consumer and no broker gets them. They may come after later events, and are retried or quarantined like parked events.
+     *
+     * <p>An event counts as missed if the inbox has no key of it for that consumer. So select none from before the consumer had its
+     * present {@code @Idempotent} name, and none that is older than the inbox's retention.
+     *
+     * @param criteria published events, with a channel and a time range, and without a consumer
+     * @param consumer the value of its {@code @Idempotent}
+     * @param intent the reason, and whether this is a dry run
+     * @param progress gets the totals after every transaction, on the caller's thread
+     * @return the missed events; those that an operator has discarded, or that follow a parked event, are passed over
+     * @throws org.eeoutbox.OutboxOperationException if no running application has the consumer, or its inbox cannot show what it has missed
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default BulkOutcome catchUp(
+            EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot deliver missed events.");
+    }
+
+    /**
      * Makes one consumer process a published event once more, so that its effect happens again. No other consumer and no
      * broker gets the event. The inbox keeps its key, and goes on ignoring redeliveries.
      *

@@ -3,6 +3,7 @@ package org.eeoutbox.internal.consumer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,11 @@ public interface Rollouts {
     /** The type of a consumer that takes all events. */
     String ANY_TYPE = "*";
 
+    /** The longest type that can be recorded. */
+    int MAX_TYPE = 255;
+
     /**
-     * The events of one type on one local channel.
+     * The events of one type on one channel.
      *
      * @param channel its name
      * @param type the event type, or {@link #ANY_TYPE}
@@ -32,19 +36,36 @@ public interface Rollouts {
         }
     }
 
+    /** How a channel's events reach its consumers. */
+    enum Transport {
+        /** From the relay. */
+        LOCAL,
+        /** Through a broker to which the application has published them, so that its history has them. */
+        LOOPBACK,
+        /** From a broker alone. */
+        BROKER
+    }
+
     /**
      * Events that a consumer takes.
      *
      * @param events which
      * @param consumer its name
      * @param ignoresDuplicates whether a replay cannot repeat its effect
+     * @param transport how they reach it
+     * @param namesWithoutInbox the other names that it would have without {@code @Idempotent}
      */
-    record Interest(Events events, String consumer, boolean ignoresDuplicates) {}
+    record Interest(
+            Events events,
+            String consumer,
+            boolean ignoresDuplicates,
+            Transport transport,
+            Set<String> namesWithoutInbox) {}
 
     /**
      * Records a node's consumers. The node repeats this every ten minutes.
      *
-     * @param own all that its local consumers take
+     * @param own all that its consumers take
      * @param started what an earlier call has returned, or null
      * @param startNanos the node's start, by {@link System#nanoTime}
      * @return the node's start by the database's clock; null if the tables are too old
@@ -63,4 +84,12 @@ public interface Rollouts {
      * @throws org.eeoutbox.OutboxStoreException if the database fails
      */
     List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Events, Long> delivered);
+
+    /**
+     * Records that a node has stopped. Its consumers have no gaps until another node that has them calls {@link #compare}.
+     *
+     * @param own as announced
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    void withdraw(List<Interest> own);
 }

@@ -15,6 +15,7 @@ import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
@@ -72,8 +73,10 @@ public final class ConsumerWiring {
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);
         Parking parking = parks ? bean.get() : null;
-        return Optional.of(new DeliveryEngine(
-                registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock));
+        DeliveryEngine engine = new DeliveryEngine(
+                registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock);
+        engine.watchRollouts(() -> beans.select(Rollouts.class).get());
+        return Optional.of(engine);
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

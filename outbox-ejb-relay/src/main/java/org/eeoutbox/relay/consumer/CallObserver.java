@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.consumer;
 
+import org.eeoutbox.internal.consumer.Envelope;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the calls of consumers, on their threads. It has no say in their outcome. Thread-safe. */
@@ -11,6 +12,9 @@ public interface CallObserver {
 
     /** An event or a parked copy of a retired tenant has been dropped without a call. */
     default void dropped(String channel) {}
+
+    /** All of this node's consumers are done with a broker's message, whether or not any of them takes it. */
+    default void consumed(ConsumerChannel channel, Envelope event) {}
 
     /** Is told how one call has ended. */
     @FunctionalInterface

@@ -12,6 +12,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.jspecify.annotations.Nullable;
@@ -77,8 +78,37 @@ public final class ConsumerChannel {
     }
 
     /** Whether it reads its whole topic at each start, for a view in memory. */
-    public boolean isView() {
+    boolean isView() {
         return view;
+    }
+
+    /**
+     * What its consumers can miss because another node gets it. That is nothing for a view, or if this node does not read the channel.
+     *
+     * @param relayed whether this node's relay has the channel
+     */
+    public List<Rollouts.Interest> interests(boolean relayed) {
+        boolean reads = isLocal() ? relayed : plan.subscription().isPresent();
+        if (view || !reads) {
+            return List.of();
+        }
+        Rollouts.Transport transport =
+                switch (plan.source()) {
+                    case LOCAL -> Rollouts.Transport.LOCAL;
+                    case LOOPBACK -> relayed ? Rollouts.Transport.LOOPBACK : Rollouts.Transport.BROKER;
+                    case CONNECTOR -> Rollouts.Transport.BROKER;
+                };
+        return consumers.stream()
+                .flatMap(each -> each.interests(transport).stream())
+                .toList();
+    }
+
+    /** An event's type, or an empty text. Throws for a structured CloudEvent that cannot be read. */
+    public String typeOf(Envelope event) {
+        return event.metadata()
+                .attribute("type")
+                .or(() -> context.support().unwrap(event).metadata().attribute("type"))
+                .orElse("");
     }
 
     /** In the order in which they are called. */

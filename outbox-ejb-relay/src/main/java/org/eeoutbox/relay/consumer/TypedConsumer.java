@@ -110,11 +110,15 @@ public final class TypedConsumer {
         return Optional.of(types);
     }
 
-    /** The same types, each with whether a replay could repeat its effect. */
-    public List<Rollouts.Interest> interests() {
+    /** The event types that it takes, as other nodes are told them. */
+    public List<Rollouts.Interest> interests(Rollouts.Transport transport) {
         boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
+        Set<String> classNames = new HashSet<>();
+        methods.forEach(each -> classNames.add(each.consumer().beanClass().getSimpleName()));
+        channel.consumers().forEach(each -> classNames.remove(each.name()));
         return types().orElse(Set.of(Rollouts.ANY_TYPE)).stream()
-                .map(type -> new Rollouts.Interest(new Rollouts.Events(channel.name(), type), name, once))
+                .map(type -> new Rollouts.Interest(
+                        new Rollouts.Events(channel.name(), type), name, once, transport, Set.copyOf(classNames)))
                 .toList();
     }
 

@@ -51,6 +51,7 @@ import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,8 @@ public final class DeliveryEngine {
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
     private final NodeRecord record;
+    private final Set<String> relayed;
+    private volatile Optional<RolloutWatch> rollout = Optional.empty();
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -99,6 +102,7 @@ public final class DeliveryEngine {
         this.registry = registry;
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.local = new LocalChannels(routes, defaults);
+        this.relayed = defaults.relayed();
         this.threads = threads;
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
@@ -148,6 +152,7 @@ public final class DeliveryEngine {
     public void refresh() {
         if (pauses.refresh(clock.getAsLong())) {
             record.refresh();
+            rollout.ifPresent(RolloutWatch::checkIfDue);
         }
     }
 
@@ -243,13 +248,21 @@ public final class DeliveryEngine {
         };
     }
 
-    /** What the consumers of the local channels take. */
-    public List<Rollouts.Interest> localInterests() {
-        return registry.channels().stream()
-                .filter(ConsumerChannel::isLocal)
-                .flatMap(channel -> channel.consumers().stream())
-                .flatMap(consumer -> consumer.interests().stream())
+    /** Reports the events that consumers miss in a rolling release. Call it before the start. The table is asked for once the store answers. */
+    public void watchRollouts(Supplier<Rollouts> table) {
+        List<Rollouts.Interest> own = registry.channels().stream()
+                .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
                 .toList();
+        if (!own.isEmpty()) {
+            RolloutWatch watch = new RolloutWatch(table, own, clock);
+            observe(watch);
+            rollout = Optional.of(watch);
+        }
+    }
+
+    /** The listener through which the relays of all stores report their local deliveries, for {@link #watchRollouts}. */
+    public Optional<RelayListener> rolloutListener() {
+        return rollout.map(RelayListener.class::cast);
     }
 
     /** The names of each channel's consumers. */
@@ -338,6 +351,9 @@ public final class DeliveryEngine {
             long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
             record.stop();
+            if (!grace.isZero()) {
+                rollout.ifPresent(RolloutWatch::finish);
+            }
             registry.channels().forEach(ConsumerChannel::close);
         }
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelDeployment;
@@ -78,11 +77,6 @@ public final class BeanParts implements NodeParts {
     @Override
     public Optional<Stores> stores() {
         return beans.select(Stores.class).stream().findFirst();
-    }
-
-    @Override
-    public Optional<Rollouts> rollouts() {
-        return beans.select(Rollouts.class).stream().findFirst();
     }
 
     @Override

@@ -99,7 +99,6 @@ public final class Node {
             throw e;
         }
         node.publishing.ifPresent(Publishing::logStart);
-        node.publishing.ifPresent(Publishing::announce);
         return node;
     }
 
@@ -262,7 +261,6 @@ public final class Node {
             relaysStopped.run();
         };
         delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
-        publishing.ifPresent(each -> each.stopped(grace));
         // On some servers the metrics outlive the application.
         metrics.ifPresent(NodeMetrics::close);
     }

@@ -3,7 +3,6 @@ package org.eeoutbox.relay.node;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.internal.connector.IncomingChannels;
-import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelDeployment;
@@ -43,9 +42,6 @@ public interface NodeParts {
 
     /** The default store and any others; empty without outbox-jpa. */
     Optional<Stores> stores();
-
-    /** Compares the node's consumers with those of other nodes; empty without outbox-jpa. */
-    Optional<Rollouts> rollouts();
 
     /** The default store's retention. */
     Iterable<Housekeeping> retention();

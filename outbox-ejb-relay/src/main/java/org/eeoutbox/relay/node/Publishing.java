@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.node;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +54,6 @@ final class Publishing {
     private final Pace pace;
     private final UnservedEvents unserved;
 
-    /** Empty without local consumers. */
-    private final Optional<RolloutWatch> rollout;
-
     Publishing(NodeParts parts, Host host, StoreRunner stores, Optional<DeliveryEngine> delivery) {
         this.plan = parts.plan();
         this.parts = parts;
@@ -80,9 +76,6 @@ final class Publishing {
         pace = new Pace(host::nanoTime);
         unserved =
                 new UnservedEvents(parts.stores().orElse(null), plan.channels(), settings.heartbeat(), host::nanoTime);
-        rollout = delivery.map(DeliveryEngine::localInterests)
-                .filter(own -> !own.isEmpty())
-                .flatMap(own -> parts.rollouts().map(table -> new RolloutWatch(table, own, host)));
     }
 
     private Isolation isolation(String ownChannel) {
@@ -128,7 +121,7 @@ final class Publishing {
         Destinations brokers = parts.brokers();
         List<RelayListener> shared = new ArrayList<>(List.of(activity));
         metrics.ifPresent(shared::add);
-        rollout.ifPresent(shared::add);
+        delivery.flatMap(DeliveryEngine::rolloutListener).ifPresent(shared::add);
         parts.sendSpans().ifPresent(shared::add);
         shared.addAll(host.listeners());
         return new StoreRelays(
@@ -213,24 +206,10 @@ final class Publishing {
                 delivery.ifPresent(DeliveryEngine::refreshFormerChannels);
             }
             stores.tick(pace.isDue());
-            announce();
             if (!pace.isFailing()) {
                 unserved.checkIfDue();
             }
         });
-    }
-
-    /** Lets other nodes know this one's consumers, and compares them with theirs. */
-    void announce() {
-        if (!pace.isFailing()) {
-            rollout.ifPresent(RolloutWatch::checkIfDue);
-        }
-    }
-
-    void stopped(Duration grace) {
-        if (!grace.isZero() && !pace.isFailing()) {
-            rollout.ifPresent(RolloutWatch::finish);
-        }
     }
 
     UnservedEvents unserved() {

@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.AggregateActions;
 import org.eeoutbox.jpa.operations.change.Bulk;
 import org.eeoutbox.jpa.operations.change.BulkRetry;
+import org.eeoutbox.jpa.operations.change.CatchUp;
 import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.change.ConsumerActions;
 import org.eeoutbox.jpa.operations.change.EventActions;
@@ -221,6 +222,13 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         return access().change(Subject.of(criteria), operator -> new Replay(operator, intent).run(criteria, progress));
+    }
+
+    @Override
+    public BulkOutcome catchUp(EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
+        return access().change(
+                        Subject.of(criteria),
+                        operator -> new CatchUp(operator, intent, criteria, consumer).run(progress));
     }
 
     @Override

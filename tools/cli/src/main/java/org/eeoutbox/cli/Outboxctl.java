@@ -44,6 +44,7 @@ import picocli.CommandLine.TypeConversionException;
             EraseTenantCommand.class,
             ReplayCommand.class,
             ReprocessCommand.class,
+            CatchUpCommand.class,
             PauseCommand.class,
             ResumeCommand.class,
             RestartSequencesCommand.class,

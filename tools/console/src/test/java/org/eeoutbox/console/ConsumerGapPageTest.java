@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 @Tag("smoke")
 class ConsumerGapPageTest extends EmbeddedConsole {
-    @Test
-    void theOverviewNamesEachGapAndGivesOnlyASafeCommand() {
-        TABLES.miss("mailer", "REPLAY");
+    /** Release 8 has stored all of these names but the first. */
+    @ParameterizedTest
+    @ValueSource(strings = {"CATCH_UP", "REPLAY", "REPLAY_IN_EACH_STORE", "OTHERS_REPEAT", "RELAX_ORDER"})
+    void theOverviewNamesEachGapAndGivesOnlyASafeCommand(String remedy) {
+        TABLES.miss("mailer", remedy);
         TABLES.miss("printer", "REPROCESS");
 
         var notices = VIEWER.get("").html().select(".consumer-gap");
@@ -22,7 +23,8 @@ class ConsumerGapPageTest extends EmbeddedConsole {
         assertThat(notices.select("code").eachText())
                 .singleElement()
                 .asString()
-                .startsWith("outboxctl replay --channel='")
+                .startsWith("outboxctl catch-up --channel='")
+                .endsWith("--dry-run")
                 .doesNotContain("--type");
     }
 

@@ -181,6 +181,10 @@ public final class ChannelDeliveries {
                 ParkedCopy.names(recipients.stream().map(Recipient::name).toList()));
     }
 
+    void consumed(Envelope message) {
+        observers.forEach(observer -> Recipient.quietly(() -> observer.consumed(channel, message)));
+    }
+
     /** Logs and counts an event of a retired tenant, which gets no call. */
     void drop(Route route) {
         String tenant = String.valueOf(route.owned().tenant());

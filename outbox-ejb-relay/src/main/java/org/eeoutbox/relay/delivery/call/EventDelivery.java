@@ -58,6 +58,10 @@ final class EventDelivery extends Delivery {
     @Override
     protected void runEnded() {
         channel.pauseCheck().ran(this);
+        Routes.Owned known = owned;
+        if (row() == null && known != null && isDelivered()) {
+            channel.consumed(known.event());
+        }
     }
 
     @Override

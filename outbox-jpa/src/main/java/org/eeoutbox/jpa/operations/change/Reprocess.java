@@ -279,11 +279,15 @@ public final class Reprocess {
                 .isPresent();
     }
 
-    private void requireRoom(Map<String, String> headers) throws Refusal {
+    static boolean fits(Map<String, String> headers) {
         int length = headers.entrySet().stream()
                 .mapToInt(header -> header.getKey().length() + header.getValue().length())
                 .sum();
-        if (length > OutboxMessage.MAX_HEADERS) {
+        return length <= OutboxMessage.MAX_HEADERS;
+    }
+
+    private void requireRoom(Map<String, String> headers) throws Refusal {
+        if (!fits(headers)) {
             throw new Refusal("The headers of event " + id + " leave no room for those of a request. The limit is "
                     + OutboxMessage.MAX_HEADERS + " characters.");
         }

@@ -7,10 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.Rollouts.Events;
@@ -35,17 +33,19 @@ public record JdbcRollouts(
         SqlRunner runner, boolean history, BooleanSupplier hasListedStores, Predicate<String> rejectsLate)
         implements Rollouts {
 
+    private static final int MAX_CHANNEL = 100;
+
     /** Two nodes lock their rows in the same order. */
     private static final Comparator<Interest> ORDER = Comparator.comparing(Interest::consumer)
             .thenComparing(each -> each.events().channel())
             .thenComparing(each -> each.events().type());
 
+    private static final Comparator<RolloutRow> ROW_ORDER = Comparator.comparing(RolloutRow::consumer)
+            .thenComparing(row -> row.events().channel())
+            .thenComparing(row -> row.events().type());
+
     @Override
     public @Nullable Instant announce(List<Interest> own, @Nullable Instant started, long startNanos) {
-        List<Interest> sorted = own.stream()
-                .filter(each -> each.consumer().length() <= ConsumerTable.MAX_NAME)
-                .sorted(ORDER)
-                .toList();
         try {
             if (!runner.read(sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION))) {
                 return null;
@@ -55,8 +55,9 @@ public record JdbcRollouts(
                         ? started
                         : sql.now().minusNanos(System.nanoTime() - startNanos).truncatedTo(ChronoUnit.MILLIS);
                 RolloutTable table = new RolloutTable(sql);
-                for (Interest each : sorted) {
-                    table.announce(each, remedy(each, own), start);
+                List<RolloutRow> rows = table.recent(start);
+                for (Interest each : storable(own)) {
+                    table.announce(each, remedy(each, rows, start), start);
                 }
                 table.forgetOldGaps(start);
                 return start;
@@ -66,34 +67,78 @@ public record JdbcRollouts(
         }
     }
 
-    private Remedy remedy(Interest missing, List<Interest> all) {
+    private static List<Interest> storable(List<Interest> own) {
+        return own.stream()
+                .filter(each -> each.consumer().length() <= ConsumerTable.MAX_NAME
+                        && each.events().channel().length() <= MAX_CHANNEL
+                        && each.events().type().length() <= MAX_TYPE)
+                .sorted(ORDER)
+                .toList();
+    }
+
+    /** A later release cannot make a command safe for the events that were delivered before it. */
+    private Remedy remedy(Interest missing, List<RolloutRow> rows, Instant start) {
+        if (rows.stream()
+                .anyMatch(row -> missing.namesWithoutInbox().contains(row.consumer())
+                        && overlap(row.events(), missing.events()))) {
+            return Remedy.GAINED_INBOX;
+        }
+        for (RolloutRow row : rows) {
+            if (row.isOf(missing)
+                    && row.isContinuedAt(start)
+                    && !row.remedy().hasCommand
+                    && row.remedy() != Remedy.UNKNOWN) {
+                return row.remedy();
+            }
+        }
+        return remedy(missing);
+    }
+
+    private Remedy remedy(Interest missing) {
+        if (missing.transport() == Transport.BROKER) {
+            return Remedy.BROKER;
+        }
         if (!history) {
             return Remedy.NO_HISTORY;
         }
         if (!missing.ignoresDuplicates()) {
             return Remedy.REPROCESS;
         }
-        if (all.stream().anyMatch(each -> overlap(each.events(), missing.events()) && !each.ignoresDuplicates())) {
-            return Remedy.OTHERS_REPEAT;
-        }
         if (rejectsLate.test(missing.consumer())) {
-            return Remedy.RELAX_ORDER;
+            return Remedy.RELAX_ORDER_FIRST;
         }
-        return hasListedStores.getAsBoolean() ? Remedy.REPLAY_IN_EACH_STORE : Remedy.REPLAY;
+        return hasListedStores.getAsBoolean() ? Remedy.CATCH_UP_IN_EACH_STORE : Remedy.CATCH_UP;
     }
 
     @Override
     public List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Events, Long> delivered) {
         try {
-            List<RolloutRow> rows = runner.read(sql -> new RolloutTable(sql).newerOrMissed(started));
+            List<RolloutRow> rows = runner.read(sql -> new RolloutTable(sql).recent(started));
             if (rows.stream()
-                    .allMatch(row -> row.missedUntil() == null
-                            && lastMissed(row, own, delivered).isEmpty())) {
+                    .noneMatch(row -> row.isReported()
+                            || isWithdrawn(row, own)
+                            || (isExpected(row, rows, own, started)
+                                    && lastMissed(row, own, delivered).isPresent()))) {
                 return List.of();
             }
             return runner.commit(sql -> record(sql, rows, own, started, delivered));
         } catch (SQLException e) {
             throw new OutboxStoreException("The node could not compare its consumers" + SqlErrors.describe(e), e);
+        }
+    }
+
+    @Override
+    public void withdraw(List<Interest> own) {
+        try {
+            runner.commit(sql -> {
+                Instant expired = sql.now().minus(ConsumerTable.VALIDITY);
+                for (Interest each : storable(own)) {
+                    new RolloutTable(sql).seen(each.events(), each.consumer(), expired);
+                }
+                return true;
+            });
+        } catch (SQLException e) {
+            throw new OutboxStoreException("The node could not record its stop" + SqlErrors.describe(e), e);
         }
     }
 
@@ -103,15 +148,44 @@ public record JdbcRollouts(
         RolloutTable table = new RolloutTable(sql);
         long nanos = System.nanoTime();
         Instant now = sql.now();
-        for (RolloutRow row : rows) {
+        for (RolloutRow row : rows.stream().sorted(ROW_ORDER).toList()) {
             Optional<Long> last = lastMissed(row, own, delivered);
-            boolean newer = row.startedAt().isAfter(started);
-            // An old node that restarts during the release continues the gap.
-            if (last.isPresent() && row.isRunning(now) && (newer || row.hasGap(now))) {
+            if (isWithdrawn(row, own)) {
+                table.seen(row.events(), row.consumer(), now);
+            } else if (last.isPresent() && isExpected(row, rows, own, started)) {
+                boolean newer = row.startedAt().isAfter(started);
                 table.missed(row, now.minusNanos(nanos - last.get()), newer ? replacedBy(row, rows, own) : null);
             }
         }
-        return table.gaps(now);
+        return table.reported();
+    }
+
+    /** Whether another node has stopped that had one of this node's consumers. */
+    private static boolean isWithdrawn(RolloutRow row, List<Interest> own) {
+        return !row.isRunning() && own.stream().anyMatch(row::isOf);
+    }
+
+    /** Whether a row's consumer should get the events that this node delivers. An old node that restarts during the release continues a gap. */
+    private static boolean isExpected(RolloutRow row, List<RolloutRow> rows, List<Interest> own, Instant started) {
+        return row.isRunning() && (row.startedAt().isAfter(started) || row.hasGap()) && sharesEvents(row, rows, own);
+    }
+
+    /**
+     * Another application may read a broker's channel of the same name in its own consumer group. So a row of such a channel counts only if its
+     * node also has one of this node's consumers there. A node's rows have the same start.
+     */
+    private static boolean sharesEvents(RolloutRow row, List<RolloutRow> rows, List<Interest> own) {
+        String channel = row.events().channel();
+        List<Interest> here = own.stream()
+                .filter(each -> each.events().channel().equals(channel))
+                .toList();
+        if (here.stream().allMatch(each -> each.transport() == Transport.LOCAL)) {
+            return row.remedy() != Remedy.BROKER;
+        }
+        return rows.stream()
+                .filter(other -> other.events().channel().equals(channel)
+                        && other.startedAt().equals(row.startedAt()))
+                .anyMatch(other -> here.stream().anyMatch(other::mayBeSameConsumer));
     }
 
     /** When this node has last delivered one of a row's events without calling that row's consumer. */
@@ -119,7 +193,8 @@ public record JdbcRollouts(
         return delivered.entrySet().stream()
                 .filter(last -> row.events().include(last.getKey()))
                 .filter(last -> own.stream()
-                        .noneMatch(each -> each.consumer().equals(row.consumer())
+                        .noneMatch(each -> (each.consumer().equals(row.consumer())
+                                        || each.namesWithoutInbox().contains(row.consumer()))
                                 && each.events().include(last.getKey())))
                 .map(Map.Entry::getValue)
                 .max(Comparator.naturalOrder());
@@ -127,13 +202,14 @@ public record JdbcRollouts(
 
     /** A consumer that has got the events here, and would not on the newer node. The row's consumer may be its new name. */
     private static @Nullable String replacedBy(RolloutRow added, List<RolloutRow> rows, List<Interest> own) {
-        Set<String> kept = rows.stream()
+        List<RolloutRow> kept = rows.stream()
                 .filter(row -> overlap(row.events(), added.events())
                         && !row.startedAt().isBefore(added.startedAt()))
-                .map(RolloutRow::consumer)
-                .collect(Collectors.toSet());
+                .filter(row -> added.remedy() != Remedy.GAINED_INBOX || row.remedy() != Remedy.GAINED_INBOX)
+                .toList();
         return own.stream()
-                .filter(each -> overlap(each.events(), added.events()) && !kept.contains(each.consumer()))
+                .filter(each -> overlap(each.events(), added.events())
+                        && kept.stream().noneMatch(row -> row.mayBeSameConsumer(each)))
                 .map(Interest::consumer)
                 .findFirst()
                 .orElse(null);

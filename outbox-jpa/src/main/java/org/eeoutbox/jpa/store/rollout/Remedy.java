@@ -2,36 +2,51 @@ package org.eeoutbox.jpa.store.rollout;
 
 import java.util.stream.Stream;
 
-/** How a consumer can get the events that it has missed. The names are stored in outbox_rollout. */
+/**
+ * How a consumer can get the events that it has missed. The names are stored in outbox_rollout. Those with a command differ from release 8's,
+ * which would print a replay to all consumers for them.
+ */
 enum Remedy {
-    REPLAY(true, "Once those nodes have stopped, this command delivers them from the history:"),
-    REPLAY_IN_EACH_STORE(
-            true, "Once those nodes have stopped, run this command on each store to deliver them from the history:"),
-    RELAX_ORDER(
+    CATCH_UP(
             true,
-            "It rejects late events, so first deploy it with 'order=warn'. Then this command, on each store, delivers them from the history:"),
+            "Once those nodes have stopped, preview their delivery to it with this command, and then replace --dry-run with --yes:"),
+    CATCH_UP_IN_EACH_STORE(
+            true,
+            "Once those nodes have stopped, preview their delivery to it with this command on each store, and then replace --dry-run with --yes:"),
+    RELAX_ORDER_FIRST(
+            true,
+            "It rejects late events, so first deploy it with 'order=warn'. Preview their delivery to it with this command on each store, and then replace --dry-run with --yes:"),
     REPROCESS(
             false,
-            "It does not ignore duplicates, so a replay would repeat its effects. Find the events that have had no effect, and run 'outboxctl reprocess' for each."),
-    OTHERS_REPEAT(
+            "It has run without @Idempotent or with a @Fallback, so the inbox does not show which. Find the events that have had no effect, and run 'outboxctl reprocess' for each."),
+    /** It has run under its class's name until it became idempotent. */
+    GAINED_INBOX(false, REPROCESS.advice),
+    BROKER(
             false,
-            "A replay would repeat the effects of another consumer, which is not @Idempotent or has a @Fallback. Replay that period only if this does no harm."),
-    NO_HISTORY(false, "The application keeps no history, so they cannot be replayed."),
+            "They came from a broker, so outboxctl cannot deliver them. Reading them from the broker again reaches all of the channel's consumers."),
+    NO_HISTORY(false, "The application keeps no history, so they cannot be delivered again."),
     /** A newer release has stored it. */
     UNKNOWN(false, "The log of a node that has the consumer says what to do.");
 
-    final boolean replays;
+    final boolean hasCommand;
     final String advice;
 
-    Remedy(boolean replays, String advice) {
-        this.replays = replays;
+    Remedy(boolean hasCommand, String advice) {
+        this.hasCommand = hasCommand;
         this.advice = advice;
     }
 
+    /** Also reads the names that release 8 has stored. */
     static Remedy named(String name) {
-        return Stream.of(values())
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElse(UNKNOWN);
+        return switch (name) {
+            case "REPLAY" -> CATCH_UP;
+            case "REPLAY_IN_EACH_STORE", "OTHERS_REPEAT" -> CATCH_UP_IN_EACH_STORE;
+            case "RELAX_ORDER" -> RELAX_ORDER_FIRST;
+            default ->
+                Stream.of(values())
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElse(UNKNOWN);
+        };
     }
 }

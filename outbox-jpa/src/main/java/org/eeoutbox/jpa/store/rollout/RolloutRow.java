@@ -12,7 +12,7 @@ import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
-/** A row of outbox_rollout, whose columns v8.sql explains. */
+/** A row of outbox_rollout, whose columns v8.sql explains, with the database's time at which it was read. */
 record RolloutRow(
         Events events,
         String consumer,
@@ -21,7 +21,8 @@ record RolloutRow(
         Instant seenAt,
         Instant expectedFrom,
         @Nullable Instant missedUntil,
-        @Nullable String replaces) {
+        @Nullable String replaces,
+        Instant readAt) {
 
     /** How long a gap is reported, which is the default retention of the history. */
     static final Duration REPORTED = Duration.ofDays(1);
@@ -29,12 +30,31 @@ record RolloutRow(
     /** An event enters the history after its delivery, and a node that is killed does not record its last deliveries. */
     private static final Duration MARGIN = Duration.ofMinutes(15);
 
-    boolean isRunning(Instant now) {
-        return seenAt.isAfter(now.minus(ConsumerTable.VALIDITY));
+    boolean isRunning() {
+        return seenAt.isAfter(readAt.minus(ConsumerTable.VALIDITY));
     }
 
-    boolean hasGap(Instant now) {
-        return missedUntil != null && missedUntil.isAfter(now.minus(REPORTED));
+    boolean hasGap() {
+        return missedUntil != null && missedUntil.isAfter(readAt.minus(REPORTED));
+    }
+
+    /** Nothing is missed on nodes that have the consumer without {@code @Idempotent}, under its class's name. */
+    boolean isReported() {
+        return isRunning() && hasGap() && !(remedy == Remedy.GAINED_INBOX && replaces != null);
+    }
+
+    /** Whether its consumer has another node's consumer's name, or may be that one with {@code @Idempotent} added. */
+    boolean mayBeSameConsumer(Rollouts.Interest other) {
+        return consumer.equals(other.consumer()) || (remedy == Remedy.GAINED_INBOX && !other.ignoresDuplicates());
+    }
+
+    /** Whether a node that starts at this time continues the row's period, instead of beginning a new one. */
+    boolean isContinuedAt(Instant start) {
+        return !(missedUntil == null ? expectedFrom : missedUntil).isBefore(start.minus(REPORTED));
+    }
+
+    boolean isOf(Rollouts.Interest interest) {
+        return consumer.equals(interest.consumer()) && events.equals(interest.events());
     }
 
     ConsumerGap gap() {
@@ -49,11 +69,12 @@ record RolloutRow(
         if (replaces != null) {
             advice = "Those nodes had the consumer '" + replaces
                     + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
-        } else if (remedy.replays) {
-            command = Optional.of("outboxctl replay --channel=" + shellWord(events.channel())
-                    + type.map(name -> " --type=" + shellWord(name)).orElse("")
-                    + " --from=" + expectedFrom.truncatedTo(ChronoUnit.MILLIS) + " --until="
-                    + seconds(until.plus(MARGIN)) + " --reason=new-consumer --yes");
+        } else if (remedy.hasCommand) {
+            command = Optional.of(
+                    "outboxctl catch-up --channel=" + shellWord(events.channel()) + " --consumer=" + shellWord(consumer)
+                            + type.map(name -> " --type=" + shellWord(name)).orElse("")
+                            + " --from=" + expectedFrom.truncatedTo(ChronoUnit.MILLIS) + " --until="
+                            + seconds(until.plus(MARGIN)) + " --reason=new-consumer --dry-run");
         }
         return new ConsumerGap(events.channel(), consumer, type, expectedFrom, until, facts + advice, command);
     }

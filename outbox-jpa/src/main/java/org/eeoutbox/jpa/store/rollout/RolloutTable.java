@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.Rollouts.Events;
 import org.eeoutbox.internal.consumer.Rollouts.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -26,18 +27,50 @@ public record RolloutTable(Sql sql) {
 
     /** The open gaps, for an operator's transaction. */
     public List<ConsumerGap> gaps() throws SQLException {
-        return ifUsable(any -> gaps(sql.now()), List.of());
+        return ifUsable(any -> reported(), List.of());
     }
 
-    List<ConsumerGap> gaps(Instant now) throws SQLException {
+    List<ConsumerGap> reported() throws SQLException {
         return select("missed_until IS NOT NULL").stream()
-                .filter(row -> row.isRunning(now) && row.hasGap(now))
+                .filter(RolloutRow::isReported)
                 .map(RolloutRow::gap)
                 .toList();
     }
 
+    /** The types that a consumer takes. Empty if it takes any, or if this store does not record that. */
+    public List<String> types(String channel, String consumer) throws SQLException {
+        List<String> types = newest(channel, consumer).stream()
+                .map(row -> row.events().type())
+                .toList();
+        return types.contains(Rollouts.ANY_TYPE) ? List.of() : types;
+    }
+
+    /** Whether a consumer is known to have run without storing a key for each event. */
+    public boolean hasEffectsWithoutKeys(String channel, String consumer) throws SQLException {
+        return newest(channel, consumer).stream()
+                .anyMatch(row -> row.remedy() == Remedy.REPROCESS || row.remedy() == Remedy.GAINED_INBOX);
+    }
+
+    /** A consumer's rows, without those of the types that it has stopped taking. */
+    private List<RolloutRow> newest(String channel, String consumer) throws SQLException {
+        List<RolloutRow> rows = ifUsable(any -> select("channel = ? AND consumer = ?", channel, consumer), List.of());
+        return rows.stream()
+                .filter(row -> row.isRunning()
+                        || rows.stream().noneMatch(other -> other.startedAt().isAfter(row.startedAt())))
+                .toList();
+    }
+
     /** Closes the gaps that a replay has covered completely, and returns their number. */
-    public int replayed(EventCriteria criteria, Instant replayStart) throws SQLException {
+    public int replayed(EventCriteria criteria, Instant start) throws SQLException {
+        return close(criteria, start, Fragment.of("remedy <> ?", Remedy.BROKER.name()));
+    }
+
+    /** Closes the gaps of one consumer that its catch-up has covered completely, and returns their number. */
+    public int caughtUp(EventCriteria criteria, Instant start, String consumer) throws SQLException {
+        return close(criteria, start, Fragment.of("remedy <> ? AND consumer = ?", Remedy.BROKER.name(), consumer));
+    }
+
+    private int close(EventCriteria criteria, Instant start, Fragment rows) throws SQLException {
         if (Stream.of(
                         criteria.tenant(),
                         criteria.consumer(),
@@ -48,7 +81,7 @@ public record RolloutTable(Sql sql) {
                 .anyMatch(Optional::isPresent)) {
             return 0;
         }
-        Instant until = criteria.until().filter(replayStart::isAfter).orElse(replayStart);
+        Instant until = criteria.until().filter(start::isAfter).orElse(start);
         Fragment covered = Fragment.of(
                         "expected_from >= ? AND missed_until < ?",
                         criteria.from().orElseThrow(),
@@ -58,7 +91,7 @@ public record RolloutTable(Sql sql) {
                         .orElse(Fragment.EMPTY))
                 .and(criteria.type().map(name -> Fragment.of("type = ?", name)).orElse(Fragment.EMPTY));
         Fragment close = Fragment.of("UPDATE outbox_rollout SET expected_from = ?, missed_until = NULL", until)
-                .where(covered);
+                .where(covered.and(rows));
         return ifUsable(any -> sql.update(close), 0);
     }
 
@@ -102,9 +135,14 @@ public record RolloutTable(Sql sql) {
                 started.minus(RolloutRow.REPORTED));
     }
 
-    /** The rows of nodes that have started later, and those with a gap. */
-    List<RolloutRow> newerOrMissed(Instant started) throws SQLException {
-        return select("started_at > ? OR missed_until > ?", started, started.minus(RolloutRow.REPORTED));
+    /** Sets when a node with the consumer has last run. */
+    void seen(Events events, String consumer, Instant time) throws SQLException {
+        sql.update("UPDATE outbox_rollout SET seen_at = ?" + KEY, time, events.channel(), consumer, events.type());
+    }
+
+    /** The rows of the consumers that have run lately, or since a node's start. */
+    List<RolloutRow> recent(Instant started) throws SQLException {
+        return select("seen_at > ?", started.minus(RolloutRow.REPORTED));
     }
 
     int missed(RolloutRow row, Instant until, @Nullable String replaces) throws SQLException {
@@ -129,8 +167,9 @@ public record RolloutTable(Sql sql) {
                         requireNonNull(sql.instant(row, "seen_at")),
                         requireNonNull(sql.instant(row, "expected_from")),
                         sql.instant(row, "missed_until"),
-                        row.getString("replaces")),
-                "SELECT channel, consumer, type, remedy, started_at, seen_at, expected_from, missed_until, replaces"
+                        row.getString("replaces"),
+                        requireNonNull(sql.instant(row, "read_at"))),
+                "SELECT channel, consumer, type, remedy, started_at, seen_at, expected_from, missed_until, replaces, CURRENT_TIMESTAMP AS read_at"
                         + " FROM outbox_rollout WHERE " + condition + " ORDER BY channel, consumer, type",
                 parameters);
     }

@@ -1,26 +1,37 @@
 package org.eeoutbox.tests.reprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
+import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.tests.reprocess.Deployed.Source;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Releases that add a consumer or rename a channel. */
 @NullMarked
@@ -28,14 +39,78 @@ abstract class ReleaseContract extends Releases {
     private static final Path PAGE = Path.of("../../../docs/operations/releases.md");
     private static final String MISSED = "OUTBOX-386";
     private static final String UNSERVED = "OUTBOX-387";
+    private static final EventCriteria ALL_ORDERS =
+            EventCriteria.in(EventState.PUBLISHED).channel("orders").between(Instant.MIN, Instant.MAX);
+
+    @Outboxed(aggregate = "card", type = "card.changed", channel = "orders")
+    public sealed interface Card {
+        @AggregateId
+        String id();
+
+        record Issued(String id) implements Card {}
+
+        record Barred(String id) implements Card {}
+    }
+
+    @ApplicationScoped
+    static class CardMailer {
+        @Incoming("orders")
+        @Idempotent("mailer")
+        void on(Card.Barred event) {
+            Shop.effect("mailer " + event.id());
+        }
+    }
+
+    /** Holds a later version of the printer, whose class has kept its name. */
+    static final class Renamed {
+        private Renamed() {}
+
+        @ApplicationScoped
+        static class Printer {
+            @Incoming("orders")
+            @Idempotent("printer")
+            void on(Placed event) {
+                Shop.effect("printer " + event.order());
+            }
+        }
+    }
+
+    @ApplicationScoped
+    static class IdempotentPrinter {
+        @Incoming("orders")
+        @Idempotent("Printer")
+        void on(Placed event) {
+            Shop.effect("printer " + event.order());
+        }
+    }
+
+    @ApplicationScoped
+    static class FailingBilling {
+        @Incoming("orders")
+        @Idempotent("billing")
+        void on(Placed event) {
+            throw new PermanentFailureException("The order is wrong.");
+        }
+    }
+
+    private void confirm(String preview) throws Exception {
+        paste(preview.replace("--dry-run", "--yes"));
+    }
+
+    private OutboxOperations operations() {
+        return new OperationsDatabase(database.operator, database.schema).as("olga");
+    }
 
     private static List<Placed> orders(int from, int until) {
         return IntStream.range(from, until).mapToObj(i -> new Placed("" + i)).toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"retry", "park"})
-    void thePrintedCommandDeliversWhatANewConsumerHasMissed(String onFailure) throws Exception {
+    @CsvSource({"LOCAL, retry, 1", "LOCAL, park, 10", "LOOPBACK, retry, 10"})
+    void thePrintedCommandDeliversWhatANewConsumerHasMissed(Source source, String onFailure, String batchSize)
+            throws Exception {
+        useBroker(source);
+        settings.put("outbox.consumer.orders.batch-size", batchSize);
         settings.put("outbox.consumer.orders.on-failure", onFailure);
         Release old = deploy(Placed.class, Billing.class);
         old.fire(orders(-5, 0));
@@ -51,7 +126,7 @@ abstract class ReleaseContract extends Releases {
         next.check();
 
         String status = paste("outboxctl status");
-        String command = status.substring(status.indexOf("outboxctl replay")).strip();
+        String command = status.substring(status.lastIndexOf("outboxctl ")).strip();
         assertThat(status)
                 .containsPattern("Nodes without the consumer 'mailer' .* channel 'orders' between 2\\S+ and 2");
         assertThat(logged(MISSED))
@@ -60,7 +135,10 @@ abstract class ReleaseContract extends Releases {
                 .last()
                 .asString()
                 .endsWith(command);
-        paste(command);
+        assertThat(paste(command)).contains("Would be done: 53 of 53");
+        assertThat(effects("mailer")).hasSize(47);
+        assertThat(inspection.consumerGaps()).hasSize(1);
+        confirm(command);
 
         assertThat(effects("mailer")).hasSize(100).doesNotHaveDuplicates().doesNotContain("mailer -1");
         assertThat(effects("billing")).hasSize(105);
@@ -136,15 +214,202 @@ abstract class ReleaseContract extends Releases {
     }
 
     @Test
-    void noCommandIsGivenThatWouldRepeatAnEffect() throws SQLException {
-        List<ConsumerGap> gaps = gapsBeside(
-                deploy(Placed.class, Billing.class), Placed.class, Billing.class, Mailer.class, Printer.class);
+    void theCommandReachesNoOtherConsumerThatHasSinceBecomeIdempotent() throws Exception {
+        Release old = deploy(Placed.class, Billing.class, Printer.class);
+        gapsBeside(old, Placed.class, Billing.class, Printer.class, Mailer.class);
+        stop(old);
+        deploy(Placed.class, Billing.class, Renamed.Printer.class, Mailer.class);
 
-        assertThat(gaps).hasSize(2).allMatch(gap -> gap.command().isEmpty());
-        assertThat(gaps)
-                .map(ConsumerGap::explanation)
-                .anyMatch(text -> text.matches(".*'Printer'.*outboxctl reprocess.*"))
-                .anyMatch(text -> text.matches(".*'mailer'.*effects of another consumer.*"));
+        confirm(inspection.consumerGaps().get(0).command().orElseThrow());
+
+        assertThat(effects("mailer")).hasSize(5);
+        assertThat(effects("printer")).hasSize(5);
+    }
+
+    @Test
+    void theCommandRevivesNothingThatWasDiscardedForAnotherConsumer() throws Exception {
+        settings.put("outbox.consumer.orders.on-failure", "park");
+        Release old = deploy(Placed.class, FailingBilling.class);
+        Release next = deployIdle(Placed.class, Billing.class, Mailer.class);
+        next.fire(orders(0, 1));
+        assertThat(effects("billing")).isEmpty();
+        operations().discard(EventCriteria.in(EventState.QUARANTINED), Deployed.WHY, progress -> {});
+        old.check();
+        stop(old);
+        next.node().startHeartbeats();
+        next.check();
+
+        confirm(inspection.consumerGaps().get(0).command().orElseThrow());
+
+        assertThat(effects("mailer")).hasSize(1);
+        assertThat(effects("billing")).isEmpty();
+    }
+
+    @Test
+    void aConsumerThatHasHadEffectsWithoutTheInboxGetsNoCommand() throws SQLException {
+        gapsBeside(deploy(Placed.class, Billing.class), Placed.class, Billing.class, Printer.class);
+        deploy(Placed.class, Billing.class, IdempotentPrinter.class);
+
+        assertThat(inspection.consumerGaps()).singleElement().satisfies(gap -> {
+            assertThat(gap.command()).isEmpty();
+            assertThat(gap.explanation()).contains("'Printer'", "outboxctl reprocess");
+        });
+        assertThatThrownBy(() -> catchUp("Printer")).hasMessageContaining("without @Idempotent");
+        assertThatThrownBy(() -> catchUp("nobody")).hasMessageContaining("No running relay");
+    }
+
+    @Test
+    void aCatchUpNeitherOvertakesNorRevivesTheConsumersOwnQuarantinedEvent() throws SQLException {
+        settings.put("outbox.consumer.orders.on-failure", "park");
+        deliverAndStop(orders(0, 1), Placed.class, Mailer.class, FailingBilling.class);
+        deliverAndStop(orders(0, 2), Placed.class, Mailer.class);
+        deploy(Placed.class, Mailer.class, Billing.class);
+
+        assertThat(catchUp("billing").passedOver().keySet())
+                .singleElement()
+                .asString()
+                .contains("is parked");
+        assertThat(effects("billing")).containsExactly("billing 1");
+
+        operations().discard(EventCriteria.in(EventState.QUARANTINED), Deployed.WHY, progress -> {});
+
+        assertThat(catchUp("billing").passedOver()).containsExactly(entry("an operator has discarded them", 1L));
+        assertThat(effects("billing")).containsExactlyInAnyOrder("billing 0", "billing 1");
+    }
+
+    @Test
+    void anEventThatArrivesBeforeItsCatchUpTakesEffectOnce() throws SQLException {
+        deliverAndStop(orders(0, 1), Placed.class, Billing.class);
+        deliverAndStop(orders(1, 2), Placed.class, Billing.class, Mailer.class);
+        assertThat(catchUp("mailer").done()).isOne();
+        assertThat(catchUp("mailer").matched()).isZero();
+        database.execute("UPDATE outbox_waiting SET available_at = available_at + INTERVAL '1' HOUR");
+        operations().replay(ALL_ORDERS, Deployed.WHY, progress -> {});
+        Release next = deploy(Placed.class, Billing.class, Mailer.class);
+        Deployed.eventually(
+                () -> database.strings("SELECT channel FROM outbox_waiting").size() == 1);
+
+        database.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP");
+        next.check();
+
+        assertThat(effects("mailer")).containsExactlyInAnyOrder("mailer 0", "mailer 1");
+    }
+
+    @Test
+    void aCatchUpLeavesNothingWaitingThatTheConsumerDoesNotTakeAndCanBeReprocessed() throws SQLException {
+        List<Object> events = List.of(new Card.Issued("1"), new Card.Barred("1"), new Placed("2"));
+        deliverAndStop(events, Placed.class, Card.class, Card.Issued.class, Card.Barred.class, Billing.class);
+        deploy(Placed.class, Card.class, Card.Issued.class, Card.Barred.class, Billing.class, CardMailer.class)
+                .check();
+
+        catchUp("mailer");
+        assertThat(effects("mailer")).containsExactly("mailer 1");
+
+        String id = database.strings("SELECT event_id FROM outbox_inbox WHERE consumer = 'mailer'")
+                .get(0);
+        assertThat(operations()
+                        .reprocess(UUID.fromString(id), "mailer", Deployed.WHY)
+                        .done())
+                .isTrue();
+        assertThat(effects("mailer")).hasSize(2);
+    }
+
+    private void deliverAndStop(List<?> events, Class<?>... beans) {
+        Release release = deploy(beans);
+        release.fire(events);
+        awaitDrained();
+        stop(release);
+    }
+
+    private BulkOutcome catchUp(String consumer) {
+        return operations().catchUp(ALL_ORDERS, consumer, Deployed.WHY, progress -> {});
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LOOPBACK"})
+    void aConsumerThatOnlyGainsTheInboxIsNoGap(Source source) throws SQLException {
+        useBroker(source);
+        Release old = deploy(Placed.class, Billing.class, Printer.class);
+
+        assertThat(gapsBeside(old, Placed.class, Billing.class, Renamed.Printer.class, Mailer.class))
+                .singleElement()
+                .matches(gap -> gap.consumer().equals("mailer") && gap.command().isPresent());
+    }
+
+    @Test
+    void aRollbackThatRemovesTheInboxIsNoGap() throws SQLException {
+        Release withdrawn = deploy(Placed.class, Billing.class, Renamed.Printer.class);
+
+        assertThat(gapsBeside(withdrawn, Placed.class, Billing.class, Printer.class))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LOOPBACK"})
+    void aRollbackOfTheFirstNewNodeIsNoGap(Source source) throws SQLException {
+        useBroker(source);
+        Release old = deploy(Placed.class, Billing.class);
+        stop(deployIdle(Placed.class, Billing.class, Mailer.class));
+        awaitTheMailersStop();
+        old.fire(orders(0, 5));
+
+        assertThat(effects("billing")).hasSize(5);
+        assertNoGap(old);
+    }
+
+    /** A stop waits only briefly for the database. */
+    private void awaitTheMailersStop() {
+        Deployed.eventually(() -> !database.strings(
+                        "SELECT type FROM outbox_rollout WHERE consumer = 'mailer' AND seen_at < started_at")
+                .isEmpty());
+    }
+
+    @Test
+    void aGapOutlastsTheStopOfOneOfTheNewNodes() throws SQLException {
+        gapsBeside(deploy(Placed.class, Billing.class), Placed.class, Billing.class, Mailer.class);
+        Release remaining = deployIdle(Placed.class, Billing.class, Mailer.class);
+        stop(deployIdle(Placed.class, Billing.class, Mailer.class));
+        awaitTheMailersStop();
+        remaining.node().startHeartbeats();
+        remaining.check();
+
+        assertThat(inspection.consumerGaps()).hasSize(1);
+    }
+
+    @Test
+    void anotherServicesEventsAreReportedWithoutACommand() {
+        useBroker(Source.CONNECTOR);
+        Release old = deploy(Billing.class);
+        deploy(Billing.class, Mailer.class);
+        Deployed.eventually(old.receive(UUID.randomUUID())::isDone);
+        old.check();
+
+        assertThat(logged(MISSED)).first().asString().contains("'mailer'", "broker");
+        assertThat(inspection.consumerGaps())
+                .singleElement()
+                .matches(gap -> gap.command().isEmpty());
+    }
+
+    @Test
+    void anotherApplicationOnTheSameTopicIsNoGap() {
+        useBroker(Source.CONNECTOR);
+        Release billing = deploy(Billing.class);
+        deploy(Mailer.class);
+        deploy(Billing.class);
+        Deployed.eventually(billing.receive(UUID.randomUUID())::isDone);
+
+        assertNoGap(billing);
+    }
+
+    @Test
+    void aNewViewInMemoryIsNoGap() {
+        useBroker(Source.CONNECTOR);
+        settings.put("mp.messaging.incoming.orders.commit-strategy", "ignore");
+        Release old = deploy(Printer.class);
+        deploy(Printer.class, ViewReplicasIT.View.class);
+        Deployed.eventually(old.receive(UUID.randomUUID())::isDone);
+
+        assertNoGap(old);
     }
 
     @Test
@@ -193,7 +458,7 @@ abstract class ReleaseContract extends Releases {
         ConsumerGap gap =
                 gapsBeside(old, Placed.class, Billing.class, Mailer.class).get(0);
         stop(old);
-        OutboxOperations operations = new OperationsDatabase(database.operator, database.schema).as("olga");
+        OutboxOperations operations = operations();
         Instant end = gap.until().plusSeconds(600);
         EventCriteria all = EventCriteria.in(EventState.PUBLISHED).between(gap.from(), end);
 

@@ -207,7 +207,7 @@ abstract class Releases {
 
     /** Without heartbeats the node delivers nothing, so that the test decides which node gets an event. */
     Release deployIdle(Class<?>... beans) {
-        List<Class<?>> all = new ArrayList<>(List.of(Shop.Orders.class, Metrics.class));
+        List<Class<?>> all = new ArrayList<>(List.of(Shop.Orders.class, Shop.Emitters.class, Metrics.class));
         all.addAll(List.of(beans));
         Application application = new Application(database.nodes, Map.copyOf(settings), all);
         boolean subscribes = settings.containsValue(KAFKA);
@@ -237,10 +237,14 @@ abstract class Releases {
 
     /** The orders that have had an effect in a consumer, once nothing is left to deliver. */
     List<String> effects(String consumer) throws SQLException {
+        awaitDrained();
+        return database.strings("SELECT name FROM effect WHERE name LIKE ?", consumer + " %");
+    }
+
+    void awaitDrained() {
         Deployed.eventually(
                 () -> database.strings("SELECT channel FROM outbox_event UNION ALL SELECT channel FROM outbox_waiting")
                         .isEmpty());
-        return database.strings("SELECT name FROM effect WHERE name LIKE ?", consumer + " %");
     }
 
     /** Runs a line in a shell, as an operator. */

@@ -1,4 +1,4 @@
-package org.eeoutbox.relay.node;
+package org.eeoutbox.relay.delivery;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -9,22 +9,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.Rollouts.Events;
 import org.eeoutbox.internal.consumer.Rollouts.Interest;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.operations.ConsumerGap;
+import org.eeoutbox.relay.consumer.Call;
+import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in memory when this node has last delivered each type on its local channels, and has that compared with the consumers of newer
+ * Notes in memory when this node has last delivered each type on its channels, and has that compared with the consumers of newer
  * nodes. Logs what consumers of those channels have missed, on any node. Thread-safe.
  */
-final class RolloutWatch implements RelayListener {
+final class RolloutWatch implements RelayListener, CallObserver {
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
     private static final LogMessage MISSED =
             () -> new LogMessage.Definition("org.eeoutbox.consumer", 386, Level.WARNING, "%s%s");
@@ -40,13 +46,16 @@ final class RolloutWatch implements RelayListener {
     /** {@code Outbox.append} accepts any type. */
     private static final int MAX_TYPES = 10_000;
 
-    private final Rollouts rollouts;
+    private final Supplier<Rollouts> table;
     private final List<Interest> own;
     private final Set<String> channels;
-    private final Host host;
+    private final Set<String> localChannels;
+    private final LongSupplier clock;
     private final long startNanos = System.nanoTime();
     private final Map<Events, Long> delivered = new ConcurrentHashMap<>();
     private volatile boolean hasNewDeliveries;
+    private volatile boolean working;
+    private volatile boolean stopped;
 
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -55,24 +64,44 @@ final class RolloutWatch implements RelayListener {
     private @Nullable Instant started;
     private long announcedAt;
     private long checkedAt;
-    private boolean working;
+    private @Nullable Rollouts rollouts;
 
-    RolloutWatch(Rollouts rollouts, List<Interest> own, Host host) {
-        this.rollouts = rollouts;
+    RolloutWatch(Supplier<Rollouts> table, List<Interest> own, LongSupplier nanoClock) {
+        this.table = table;
         this.own = own;
         this.channels = own.stream().map(each -> each.events().channel()).collect(Collectors.toSet());
-        this.host = host;
-        this.checkedAt = host.nanoTime() - WHILE_IDLE.toNanos();
+        this.localChannels = own.stream()
+                .filter(each -> each.transport() == Rollouts.Transport.LOCAL)
+                .map(each -> each.events().channel())
+                .collect(Collectors.toSet());
+        this.clock = nanoClock;
+        this.checkedAt = clock.getAsLong() - WHILE_IDLE.toNanos();
     }
 
     @Override
     public void acked(OutboxEvent event, long nanos) {
-        if (channels.contains(event.channel())) {
-            Events events = new Events(event.channel(), event.message().type());
-            if (delivered.size() < MAX_TYPES || delivered.containsKey(events)) {
-                delivered.put(events, System.nanoTime());
-                hasNewDeliveries = true;
-            }
+        if (localChannels.contains(event.channel())) {
+            note(new Events(event.channel(), event.message().type()));
+        }
+    }
+
+    @Override
+    public Ending started(Call call) {
+        return failure -> {};
+    }
+
+    @Override
+    public void consumed(ConsumerChannel channel, Envelope event) {
+        if (channels.contains(channel.name())) {
+            String type = channel.typeOf(event);
+            note(new Events(channel.name(), type.length() <= Rollouts.MAX_TYPE ? type : ""));
+        }
+    }
+
+    private void note(Events events) {
+        if (delivered.size() < MAX_TYPES || delivered.containsKey(events)) {
+            delivered.put(events, System.nanoTime());
+            hasNewDeliveries = true;
         }
     }
 
@@ -87,7 +116,7 @@ final class RolloutWatch implements RelayListener {
         if (lock.tryLock()) {
             try {
                 Duration interval = hasNewDeliveries && working ? WHILE_DELIVERING : WHILE_IDLE;
-                if (host.nanoTime() - checkedAt >= interval.toNanos()) {
+                if (!stopped && clock.getAsLong() - checkedAt >= interval.toNanos()) {
                     check();
                 }
             } finally {
@@ -96,40 +125,58 @@ final class RolloutWatch implements RelayListener {
         }
     }
 
-    /** Records the last deliveries on another thread, so that a database that hangs cannot hold up the stop. */
+    /** Records the last deliveries and the stop. A database that hangs must not hold that up, and a stopping server may supply no thread. */
     void finish() {
-        if (!hasNewDeliveries) {
+        stopped = true;
+        if (!working) {
             return;
         }
+        Thread thread = new Thread(this::withdraw, "outbox-stop");
+        thread.setDaemon(true);
+        thread.start();
         try {
-            Thread thread = host.newThread(this::check);
-            thread.start();
             thread.join(STOP_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "The server has no thread to record the last deliveries.", e);
         }
     }
 
-    private void check() {
+    private void withdraw() {
         lock.lock();
         try {
-            checkedAt = host.nanoTime();
-            working = false;
+            if (hasNewDeliveries) {
+                check();
+            }
+            rollouts().withdraw(own);
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "Could not record that this node's consumers have stopped.", e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Rollouts rollouts() {
+        if (rollouts == null) {
+            rollouts = table.get();
+        }
+        return rollouts;
+    }
+
+    private void check() {
+        try {
+            checkedAt = clock.getAsLong();
             if (started == null || checkedAt - announcedAt >= RENEWAL.toNanos()) {
-                started = rollouts.announce(own, started, startNanos);
+                started = rollouts().announce(own, started, startNanos);
                 announcedAt = checkedAt;
             }
             if (started != null) {
                 hasNewDeliveries = false;
-                rollouts.compare(own, started, Map.copyOf(delivered)).forEach(this::log);
-                working = true;
+                rollouts().compare(own, started, Map.copyOf(delivered)).forEach(this::log);
             }
+            working = started != null;
         } catch (RuntimeException e) {
+            working = false;
             LOG.log(Level.DEBUG, "Could not compare this node's consumers with those of other nodes.", e);
-        } finally {
-            lock.unlock();
         }
     }
 

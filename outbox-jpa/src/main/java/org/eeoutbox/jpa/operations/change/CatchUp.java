@@ -1,0 +1,165 @@
+package org.eeoutbox.jpa.operations.change;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.EventQuery;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.store.History;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.jpa.store.rollout.RolloutTable;
+import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.spi.OutboxStore.ServedConsumer;
+
+/** Stores a {@linkplain ReprocessRequest#ofMissed request} for each published event that one consumer has missed. Used for one run. */
+public final class CatchUp {
+
+    private static final int PAGE = 200;
+    private static final String DISCARDED = "an operator has discarded them";
+
+    /** One transaction's result, with a reason for each event that it has passed over. */
+    private record Step(int requested, List<String> passedOver) {}
+
+    private final Operator operator;
+    private final Intent intent;
+    private final EventCriteria criteria;
+    private final String consumer;
+    private final String channel;
+    private final String ownChannel;
+    private final Map<String, Long> passedOver = new TreeMap<>();
+    private long matched;
+    private long done;
+
+    public CatchUp(Operator operator, Intent intent, EventCriteria criteria, String consumer) {
+        Reprocess.requireValidName(consumer);
+        if (criteria.state() != EventState.PUBLISHED
+                || criteria.channel().isEmpty()
+                || criteria.from().isEmpty()
+                || criteria.includesParked()) {
+            throw new OutboxOperationException(
+                    "To catch up, select published events by their channel and a time range, without parked ones.");
+        }
+        this.operator = operator;
+        this.intent = intent;
+        this.criteria = criteria;
+        this.consumer = consumer;
+        this.channel = criteria.channel().orElseThrow();
+        this.ownChannel = Parking.channel(channel, consumer);
+    }
+
+    public BulkOutcome run(Consumer<BulkOutcome> progress) {
+        List<String> types = operator.run("find the consumer", session -> {
+            requireInbox(session.sql());
+            return new RolloutTable(session.sql()).types(channel, consumer);
+        });
+        Instant start = operator.now();
+        EventQuery query = EventQuery.of(criteria).and("e.published_at <= ?", start);
+        if (!types.isEmpty()) {
+            query = query.and("e.type IN (" + Sql.repeat("?", types.size()) + ")", types.toArray());
+        }
+        query.forEachPage(operator, PAGE, rows -> {
+            List<EventInfo> events = rows.stream().map(LocatedEvent::info).toList();
+            Step step = operator.run("deliver missed events", intent.dryRun(), session -> step(session, events));
+            step.passedOver().forEach(reason -> passedOver.merge(reason, 1L, Long::sum));
+            matched += step.requested() + step.passedOver().size();
+            done += step.requested();
+            progress.accept(new BulkOutcome(matched, done, passedOver));
+        });
+        if (matched == done + passedOver.getOrDefault(DISCARDED, 0L)) {
+            operator.run(
+                    "close the consumer's gaps",
+                    intent.dryRun(),
+                    session -> new RolloutTable(session.sql()).caughtUp(criteria, start, consumer));
+        }
+        return new BulkOutcome(matched, done, passedOver);
+    }
+
+    private void requireInbox(Sql sql) throws SQLException {
+        if (!Migrations.has(sql, ConsumerTraces.SCHEMA_VERSION)) {
+            throw new OutboxOperationException(Migrations.needs(ConsumerTraces.SCHEMA_VERSION, "Catching up"));
+        }
+        ServedConsumer served = ConsumerTable.running(sql).stream()
+                .filter(each -> each.channel().equals(channel) && each.name().equals(consumer))
+                .findFirst()
+                .orElseThrow(() -> new OutboxOperationException(
+                        "No running relay has the consumer '" + consumer + "' of the channel '" + channel
+                                + "'. Check both names, and that its application runs and publishes that channel."));
+        if (!served.idempotent() || new RolloutTable(sql).hasEffectsWithoutKeys(channel, consumer)) {
+            throw new OutboxOperationException("The consumer '" + consumer
+                    + "' has run without @Idempotent or with a @Fallback, so the inbox does not show which events it has missed."
+                    + " Find the events that have had no effect, and reprocess each.");
+        }
+    }
+
+    /** The locks keep other requests and erasures away. */
+    private Step step(Session session, List<EventInfo> events) throws SQLException {
+        session.lockAgainstOperators(channel);
+        session.lockAgainstOperators(ownChannel);
+        RequestRows requests = new RequestRows(session.sql(), ownChannel);
+        requests.register(channel);
+        ConsumerTraces traces = new ConsumerTraces(session.sql(), channel, consumer, events);
+        Set<UUID> seen = new HashSet<>();
+        List<UUID> requested = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        for (EventInfo event : events) {
+            if (traces.hasReceived(event) || !seen.add(event.id())) {
+                continue;
+            }
+            if (traces.wasDiscarded(event)) {
+                reasons.add(DISCARDED);
+            } else if (traces.followsParkedEvent(event)) {
+                reasons.add(
+                        "an earlier event of their aggregate is parked; run this again once that is processed or discarded");
+            } else {
+                request(requests, event).ifPresentOrElse(reasons::add, () -> requested.add(event.id()));
+            }
+        }
+        if (!requested.isEmpty()) {
+            String detail = "The consumer '" + consumer + "' gets " + requested.size()
+                    + " missed events of the channel '" + channel + "', from event " + requested.get(0) + " to "
+                    + requested.get(requested.size() - 1) + ".";
+            Audit.write(session, "catch-up", intent, new Decision(/* done= */ true, detail, null, null));
+        }
+        return new Step(requested.size(), reasons);
+    }
+
+    /** Stores the request, or returns why it cannot. */
+    private static Optional<String> request(RequestRows requests, EventInfo event) throws SQLException {
+        OutboxEvent row =
+                History.find(requests.sql(), event.id(), event.since()).orElse(null);
+        if (row == null) {
+            return Optional.of("their rows in the history are gone, damaged or from a newer release");
+        }
+        UUID id = UuidCreator.getTimeOrderedEpoch();
+        Map<String, String> headers = ReprocessRequest.ofMissed(id, row);
+        if (!Reprocess.fits(headers)) {
+            return Optional.of("their headers leave no room for those of a request");
+        }
+        requests.insert(id, row, headers);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,66 @@
+package org.eeoutbox.cli;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxOperations;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Delivers the events that one consumer has missed. */
+@Command(
+        name = "catch-up",
+        description =
+                "Deliver published events to one @Idempotent consumer that has missed them, and to no other. Needs --yes.",
+        usageHelpAutoWidth = true)
+@NullMarked
+final class CatchUpCommand extends ChangeCommand {
+
+    @Option(names = "--channel", required = true, paramLabel = "NAME", description = "The events' channel.")
+    private String channel = "";
+
+    @Option(
+            names = "--consumer",
+            required = true,
+            paramLabel = "NAME",
+            description = "The value of the consumer's @Idempotent.")
+    private String consumer = "";
+
+    @Option(names = "--type", paramLabel = "TYPE", description = "Only events of this type.")
+    private @Nullable String type;
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "TIME",
+            description = "Only events published at or after this time, such as '2h ago'. UTC unless you add a zone.")
+    private @Nullable TimeArgument from;
+
+    @Option(
+            names = "--until",
+            required = true,
+            paramLabel = "TIME",
+            description = "Only events published before this time.")
+    private @Nullable TimeArgument until;
+
+    @Override
+    boolean needsYes() {
+        return true;
+    }
+
+    @Override
+    int change(OutboxOperations operations, Intent intent, Report report) {
+        EventCriteria events = EventCriteria.in(EventState.PUBLISHED)
+                .channel(channel)
+                .between(requireNonNull(from).instant(), requireNonNull(until).instant());
+        if (type != null) {
+            events = events.type(type);
+        }
+        return report(report, operations.catchUp(events, consumer, intent, this::progress), List.of());
+    }
+}
