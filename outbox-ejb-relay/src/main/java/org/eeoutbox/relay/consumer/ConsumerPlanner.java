@@ -198,10 +198,7 @@ public final class ConsumerPlanner {
 
     /** Parking would put a view's nodes into one group, so that each saw only a part of the topic. */
     private Optional<String> whyNotParked(String channel, IncomingChannel incoming) {
-        ChannelProperties source = incoming.properties();
-        if (source.value("commit-strategy").filter("ignore"::equalsIgnoreCase).isPresent()
-                && source.value("enable.auto.commit").filter(Quantities::isTrue).isEmpty()
-                && !facts.usesInbox(channel)) {
+        if (incoming.commitsNoOffsets() && !facts.usesInbox(channel)) {
             return Optional.of("it commits no offsets, as for a view in memory that needs every event on each node");
         }
         if (isDeserialized(channel, incoming)) {
