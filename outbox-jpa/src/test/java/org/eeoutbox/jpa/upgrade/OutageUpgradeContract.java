@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * open. ReleasedOutagesTest delivers the events to consumers.
  */
 @NullMarked
-abstract class OutageUpgradeContract extends UpgradedTables {
+abstract class OutageUpgradeContract extends CrashUpgradeContract {
 
     OutageUpgradeContract(String product) {
         super(product);

@@ -8,7 +8,9 @@ enum Release {
     FOURTH("281f6ca3", 5),
     FIFTH("b5f81a92", 6),
     SIXTH("fa31292d", 7),
-    SEVENTH("d9af9800", 7);
+    SEVENTH("d9af9800", 7),
+    /** Recorded only with the data that is new in it. */
+    EIGHTH("22c2b8da", 8);
 
     final String commit;
     final int schemaVersion;

@@ -85,6 +85,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What a node left that crashed while a newer node had a further consumer. */
+    static ReleasedData ofCrash(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-crash.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +70,9 @@ abstract class UpgradedTables {
     /** The data of a release, on its own schema version or migrated to the latest. */
     record Upgrade(Release release, boolean migrated) {
 
-        /** Of this release and the later ones. A release that has the latest schema is not migrated. */
+        /** From this release to the seventh, the last whose data is recorded in full. A release that has the latest schema is not migrated. */
         static Stream<Upgrade> since(Release first) {
-            return Stream.of(Release.values())
-                    .filter(release -> release.compareTo(first) >= 0)
+            return EnumSet.range(first, Release.SEVENTH).stream()
                     .flatMap(release -> Stream.of(new Upgrade(release, false), new Upgrade(release, true)))
                     .filter(upgrade -> !upgrade.migrated() || ReleasedData.hasNewerSchema(upgrade.release()));
         }

@@ -7,17 +7,18 @@ import java.nio.file.Path;
 import org.eeoutbox.lab.Checkout;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Builds each release's example, on the version of Quarkus that it had, with today's extension. */
 @NullMarked
 class QuarkusReleasedExampleIT {
 
     @ParameterizedTest
-    @ValueSource(strings = {"d9af9800", "22c2b8da"})
-    void anOrderIsBilled(String release) throws IOException {
+    @CsvSource({"d9af9800, 1", "22c2b8da, 3"})
+    void anOrderIsBilled(String release, int tests) throws IOException {
         Path example = Checkout.root().resolve("compatibility/apps/" + release + "/quarkus");
 
-        assertThat(QuarkusProject.copyOf(example).maven("verify")).contains("Tests run: 1, Failures: 0, Errors: 0");
+        assertThat(QuarkusProject.copyOf(example).maven("verify"))
+                .contains("Tests run: " + tests + ", Failures: 0, Errors: 0");
     }
 }

@@ -1,0 +1,1 @@
+../../d9af9800/outages/OutageShop.java
