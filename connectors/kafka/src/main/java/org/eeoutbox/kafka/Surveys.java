@@ -134,7 +134,9 @@ final class Surveys implements AutoCloseable {
         Map<String, Object> properties = new HashMap<>(settings.properties());
         Set<String> known = AdminClientConfig.configNames();
         properties.keySet().removeIf(name -> ConsumerConfig.configNames().contains(name) && !known.contains(name));
-        properties.remove("default.api.timeout.ms");
+        // Before it describes topics, kafka-clients 3.9 lists the brokers with its default timeout of a minute.
+        properties.put("default.api.timeout.ms", "10000");
+        properties.put("request.timeout.ms", "10000");
         properties.put("client.id", properties.get("client.id") + "-admin");
         properties.put("enable.metrics.push", "false");
         // It would bootstrap again in a busy loop while no broker is up.
