@@ -282,6 +282,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                     "OUTBOX-141 The table " + names.in("outbox_event") + " had been dropped, usually by JPA schema"
                             + " generation (drop-and-create), and has been created again. Any events that were pending"
                             + " in it are lost. The other outbox tables are unchanged.");
+            new EventsBeforeReset(connection, dialect, names).report();
         }
     }
 

@@ -98,6 +98,25 @@ abstract class GenerationContract {
 
     @ParameterizedTest
     @EnumSource
+    void aStartReportsTheEventsThatDropAndCreateLeaves(Provider provider) throws SQLException {
+        Map<String, String> settings = Map.of(ACTION, "drop-and-create");
+        for (int start = 0; start < 2; start++) {
+            try (JpaApplication application = new JpaApplication(provider, owner(), settings, Mode.CREATE)) {
+                application.commit(event(message("1")
+                        .unordered()
+                        .availableAfter(Duration.ofDays(1))
+                        .cancellable()));
+            }
+        }
+        assertThat(warnings)
+                .filteredOn(text -> text.startsWith("OUTBOX-135"))
+                .singleElement()
+                .asString()
+                .contains("'orders' still has 0 quarantined and 1 waiting", "outboxctl discard");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void anExplicitValidateAsksForTheScriptsAndTheyRun(Provider provider) throws SQLException {
         Map<String, String> settings = Map.of(ACTION, "drop-and-create");
         try (JpaApplication application = new JpaApplication(provider, owner(), settings, Mode.VALIDATE)) {
