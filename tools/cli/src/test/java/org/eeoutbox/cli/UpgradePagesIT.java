@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 7. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 8. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 class UpgradePagesIT {
@@ -31,7 +31,7 @@ class UpgradePagesIT {
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
-    private static final String NEWEST = "release-8.md";
+    private static final String NEWEST = "release-9.md";
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
@@ -76,9 +76,22 @@ class UpgradePagesIT {
             assertThat(pages.map(page -> page.getFileName().toString()).sorted())
                     .endsWith(NEWEST);
         }
+        install("22c2b8da", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "roles");
+        open(NEWEST);
+        UUID pending = shop.fire("1", "{}");
+
+        shop.drain();
+        run(OPERATOR);
+
+        assertThat(shop.published()).containsExactly(pending);
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    @Test
+    void everyBlockOfThePageOfRelease8Runs() throws IOException, SQLException {
         // Release 7 has the same scripts as release 6.
         install("fa31292d", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
-        open(NEWEST);
+        open("release-8.md");
         Answer oldTables = database.outboxctl(OPERATOR, "doctor");
         assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
         UUID pending = shop.fire("1", "{}");
