@@ -83,7 +83,8 @@ abstract class DatabaseCommand extends BaseCommand {
         }
         DataSource source = database.dataSource(environment(), false);
         outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
-        OutboxOperations operations = outbox.as(actor(), namesTenant());
+        OutboxOperations operations =
+                OtherSchemas.namedOnFailure(source, names(), () -> outbox.as(actor(), namesTenant()));
         criteria().channel().ifPresent(channel -> {
             List<String> known = outbox.channels();
             warnIfUnknown(channel, known);

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxStoreException;
@@ -45,6 +46,8 @@ final class SchemaMigrateCommand extends BaseCommand {
             if (roles && scripts.source("roles").isEmpty()) {
                 throw bad("there is no roles script for " + dialect.name() + "; omit --roles");
             }
+            Optional<OtherSchemas> others =
+                    names.schema() == null ? OtherSchemas.find(connection, dialect, names) : Optional.empty();
             Result result = migrate(connection, scripts);
             SchemaStatus status = result.status();
             boolean grants = roles && status.exitCode() == 0;
@@ -61,6 +64,10 @@ final class SchemaMigrateCommand extends BaseCommand {
             } else {
                 applied.forEach(version -> out().println("Applied version " + version + "."));
                 out().println(status.text());
+            }
+            if (others.isPresent() && !applied.isEmpty()) {
+                tell("This has created a separate outbox. If you meant the existing one, use "
+                        + others.get().options() + ", and drop the new tables.");
             }
             if (grants) {
                 tell("Granted the roles their privileges.");

@@ -24,6 +24,10 @@ record SchemaStatus(String database, int version, int latest, Optional<String> p
         Optional<String> problem = migrations.check(migrate, ".");
         if (problem.isEmpty()) {
             problem = migrations.pending();
+        } else {
+            problem = Optional.of(OtherSchemas.find(connection, scripts.dialect(), scripts.names())
+                    .map(OtherSchemas::text)
+                    .orElse(problem.get()));
         }
         return new SchemaStatus(scripts.dialect().name(), scripts.installed(connection), scripts.latest(), problem);
     }

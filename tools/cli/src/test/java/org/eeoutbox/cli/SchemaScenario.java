@@ -25,6 +25,7 @@ record SchemaScenario(DatabaseServer server) {
 
     void verify() throws Exception {
         concurrentMigrationsApplyEachVersionOnce();
+        assertThat(run(admin(), "Mistyped", "status").err()).contains("--schema Migrated");
         printedScriptsInstallAndUpgrade();
         printedRolesAdmitAnOperator();
     }
