@@ -115,7 +115,8 @@ public enum ConsumerLog implements LogMessage {
             393,
             Level.ERROR,
             "The JVM keeps dying while the consumer '%s' (%s) processes event %s of channel '%s', also when that call runs alone. %s."),
-    LIKELY_TIMEOUT(394, Level.WARNING, "The consumer '%s' (%s) could not commit event %s of channel '%s'. %s"),
+    LIKELY_TIMEOUT(
+            394, Level.WARNING, "The consumer '%s' (%s) has failed in a slow call for event %s of channel '%s'. %s"),
     SUMMARY(
             395,
             Level.INFO,

@@ -32,9 +32,10 @@ public final class FailureText {
                 .map(Throwable::getMessage);
     }
 
-    /** The failure and its root cause, with their messages, after its hint. */
+    /** The failure and its root cause, with their messages, and then its hint. */
     public static String withRootCause(Throwable failure) {
-        return hintOf(failure).map(hint -> hint + " ").orElse("") + outerAndRoot(failure);
+        return outerAndRoot(failure)
+                + hintOf(failure).map(hint -> " [" + hint + "]").orElse("");
     }
 
     private static String outerAndRoot(Throwable failure) {

@@ -78,7 +78,8 @@ final class Doctor {
         return () -> scripts.installed(sql.connection()) >= version
                 ? check.run()
                 : List.of(Finding.skipped(
-                        "This check needs schema version " + version + ".", "Migrate the schema first."));
+                        "This check needs schema version " + version + ".",
+                        "Fix what the check 'schema' reports first."));
     }
 
     private List<Finding> attempt(Check check) throws SQLException {
@@ -95,6 +96,10 @@ final class Doctor {
     }
 
     private List<Finding> schema() throws SQLException {
+        Optional<OtherSchemas> others = OtherSchemas.find(sql.connection(), dialect, names);
+        if (others.isPresent()) {
+            return List.of(Finding.error(others.get().problem(), others.get().fix()));
+        }
         VersionRows rows = VersionRows.read(sql.connection(), scripts);
         Optional<String> missingRows = rows.problem(names);
         if (rows.lost() && missingRows.isPresent()) {

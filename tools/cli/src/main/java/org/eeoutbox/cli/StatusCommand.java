@@ -85,7 +85,8 @@ final class StatusCommand extends BaseCommand {
     }
 
     static OutboxInspection inspection(DataSource source, TableNames names) {
-        return new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names)).inspectAs("outboxctl");
+        OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names));
+        return OtherSchemas.namedOnFailure(source, names, () -> outbox.inspectAs("outboxctl"));
     }
 
     /** A consumer's parked events stand under the channel that they came from. */

@@ -175,7 +175,7 @@ public final class Judge {
                 .anyMatch(cause -> is(DatabaseError.UNAVAILABLE, cause));
     }
 
-    boolean is(DatabaseError error, Throwable cause) {
+    private boolean is(DatabaseError error, Throwable cause) {
         return cause instanceof SQLException sql && support.classify(sql) == error;
     }
 

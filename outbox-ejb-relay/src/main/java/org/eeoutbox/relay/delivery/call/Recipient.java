@@ -310,7 +310,7 @@ public final class Recipient {
 
     private void explain(Call call, Throwable failure, long nanos) {
         if (FailureText.hintOf(failure).isEmpty()) {
-            LikelyTimeout.of(call, failure, Duration.ofNanos(nanos), judge)
+            SlowFailure.describe(call, failure, Duration.ofNanos(nanos), consumer)
                     .ifPresent(hint -> failure.addSuppressed(new FailureText.Hint(hint)));
         }
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import javax.transaction.xa.XAException;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.lab.Postgres;
@@ -34,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that outlast a timeout of the server or the database, and a method that leaves its transaction to its caller. */
 class LongTransactionsIT {
+
+    /** Longer than any call takes on a slow machine, so that only the node's clock makes a call slow. */
+    private static final Duration SLOW_AFTER = Duration.ofSeconds(40);
 
     private static volatile Action billing;
     private static ProductionDatabase database;
@@ -121,7 +125,7 @@ class LongTransactionsIT {
             execute("SET LOCAL application_name = 'idler'; SET LOCAL idle_in_transaction_session_timeout = 20");
             eventually(() -> database.strings("SELECT pid FROM pg_stat_activity WHERE application_name = 'idler'")
                     .isEmpty());
-            started.join().advance(Duration.ofSeconds(1));
+            started.join().advance(SLOW_AFTER);
             if (writesAfterwards) {
                 write("late");
             }
@@ -137,6 +141,52 @@ class LongTransactionsIT {
     }
 
     @Test
+    void theNamedKeyLetsTheSameCallCommit() throws Exception {
+        billing = () -> {
+            long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();
+            TransactionImple transaction = TransactionImple.getTransaction();
+            eventually(() -> transaction.getTimeout() > 2
+                    ? System.nanoTime() - end > 0
+                    : transaction.getStatus() == Status.STATUS_ROLLEDBACK);
+        };
+        assertThat(deliver(Billing.class, "off", 2)).contains("'outbox.consumer.orders.timeout'");
+        reset();
+
+        assertThat(deliver(Billing.class, "10min", 2)).isEmpty();
+        assertThat(effects()).containsExactly("billing 1", "shipping 1");
+    }
+
+    /** A JPA provider marks the transaction for rollback when it throws. */
+    @Test
+    void aCaughtErrorInACallOfASecondBlamesNoTimeout() throws Exception {
+        billing = () -> {
+            started.join().advance(Duration.ofSeconds(1));
+            TransactionImple.getTransaction().setRollbackOnly();
+        };
+
+        try (ConsumerWarnings log = new ConsumerWarnings("org.eeoutbox")) {
+            assertThat(deliver(Billing.class, "10min", 60)).contains("rollback").doesNotContain("The call took");
+            assertThat(log.lines()).noneMatch(line -> line.contains("OUTBOX-394"));
+        }
+    }
+
+    /** Payara reports a lost connection as an XAException without a cause. */
+    @Test
+    void anySlowFailureGivesItsDurationAndLimitsAfterTheError() throws Exception {
+        billing = () -> {
+            started.join().advance(SLOW_AFTER);
+            throw new XAException("This connection has been closed.");
+        };
+
+        assertThat(deliver(Billing.class, "10min", 60))
+                .containsSubsequence(
+                        "has been closed",
+                        "The call took",
+                        "'outbox.consumer.orders.timeout' (600 s)",
+                        "idle-transaction timeout");
+    }
+
+    @Test
     void aMandatoryMethodGetsATransaction() throws Exception {
         billing = () -> {};
 
@@ -145,7 +195,7 @@ class LongTransactionsIT {
     }
 
     @Test
-    void aSlowFailureOfItsOwnRollsThatBackAndBlamesNoTimeout() throws Exception {
+    void aFailureOfItsOwnRollsThatBackAndBlamesNoTimeout() throws Exception {
         billing = () -> {
             started.join().advance(Duration.ofSeconds(1));
             throw new IOException("declined");
@@ -182,6 +232,8 @@ class LongTransactionsIT {
                 Integer.toString(Node.SHARDS),
                 "outbox.consumer.timeout",
                 timeout,
+                "outbox.consumer.slow-after",
+                SLOW_AFTER.toString(),
                 "outbox.attempts.max",
                 "1");
         try (Application application = new Application(
