@@ -1,5 +1,7 @@
 package org.eeoutbox.spi;
 
+import java.util.function.BooleanSupplier;
+
 /** What keeps the tables of the outbox small. The relay's timer calls it; nothing depends on it. */
 public interface Housekeeping {
 
@@ -20,4 +22,12 @@ public interface Housekeeping {
      * @throws org.eeoutbox.OutboxStoreException as {@link #run} does
      */
     default void renew() {}
+
+    /**
+     * Lets {@link #run} and {@link #renew} end early, since a stopping node waits for them. They may then throw, to roll back unfinished
+     * work. Called before each of them, and replaces the previous condition.
+     *
+     * @param stopping true once the node is stopping; cheap and thread-safe
+     */
+    default void stopWhen(BooleanSupplier stopping) {}
 }

@@ -55,6 +55,8 @@ public final class Node {
     /** A server's timers and the application's commits go on after the stop, until the application has ended. */
     private volatile boolean stopping;
 
+    private final RetentionRuns retentionRuns = new RetentionRuns(() -> stopping);
+
     private Node(NodeParts parts, Host host) {
         this.plan = parts.plan();
         this.parts = parts;
@@ -179,9 +181,9 @@ public final class Node {
     /** A server that only stores events leaves old rows to others, and may have no right to remove any. */
     private void clean(Housekeeping retention) {
         if (publishing.isPresent() || hasExternalReader() || hasInbox()) {
-            retention.run();
+            retentionRuns.run(retention, Housekeeping::run);
         } else {
-            retention.renew();
+            retentionRuns.run(retention, Housekeeping::renew);
         }
     }
 
@@ -249,18 +251,20 @@ public final class Node {
         }
     }
 
-    /** Stops, and waits so long for acks and running calls. */
+    /** Stops, and waits up to the grace period for acks, running calls and retention. */
     public void stop(Duration grace) {
         stop(grace, () -> publishing.ifPresent(any -> RelayLog.STOPPED.log()));
     }
 
     private void stop(Duration grace, Runnable relaysStopped) {
+        long deadline = System.nanoTime() + grace.toNanos();
         stopping = true;
         Runnable stopRelays = () -> {
             stores.stop(grace);
             relaysStopped.run();
         };
         delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
+        retentionRuns.awaitEnd(deadline);
         // On some servers the metrics outlive the application.
         metrics.ifPresent(NodeMetrics::close);
     }

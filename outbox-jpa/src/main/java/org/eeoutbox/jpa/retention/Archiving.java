@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Passes history to an application's archives: the rows that they do not have yet, except other applications' and parked copies. */
 @NullMarked
-record Archiving(Application application, RetentionRules rules) {
+record Archiving(Application application, RetentionRules rules, BooleanSupplier stopping) {
 
     private static final int MAX_ROWS = 1_000;
     private static final long MAX_BYTES = 8L << 20;
@@ -60,6 +61,10 @@ record Archiving(Application application, RetentionRules rules) {
             return;
         }
         for (PublishedArchive archive : application.archives()) {
+            if (stopping.getAsBoolean()) {
+                throw new OutboxStoreException(
+                        "The application is stopping, so its archives get the remaining events later.");
+            }
             try {
                 archive.archive(List.copyOf(events));
             } catch (RuntimeException e) {

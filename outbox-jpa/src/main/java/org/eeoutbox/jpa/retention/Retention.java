@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
@@ -49,6 +50,7 @@ public final class Retention implements Housekeeping {
     private final LongSupplier nanoClock;
     private final Optional<CounterExpiry> counters;
     private RetentionDialect.HistoryTables history;
+    private volatile BooleanSupplier stopping = () -> false;
 
     /**
      * A retention that follows the rules of other applications, but records none of its own.
@@ -107,6 +109,11 @@ public final class Retention implements Housekeeping {
         raise(failures);
     }
 
+    @Override
+    public void stopWhen(BooleanSupplier stopping) {
+        this.stopping = stopping;
+    }
+
     private RetentionRules rules() throws SQLException {
         return transactions.read(RetentionRules::read).with(application);
     }
@@ -147,7 +154,9 @@ public final class Retention implements Housekeeping {
         attempt(failures, () -> cleanHistory(rules));
         counters.ifPresent(expiry -> attempt(failures, () -> inBatches(sql -> expiry.step(sql, rules))));
         try {
-            history().index(rules.now());
+            if (!stopping.getAsBoolean()) {
+                history().index(rules.now());
+            }
         } catch (SQLException e) {
             raise(failures);
             throw new OutboxStoreException(
@@ -167,7 +176,10 @@ public final class Retention implements Housekeeping {
     }
 
     /** What is wrong with one table keeps no other from being cleaned. */
-    private static void attempt(List<SQLException> failures, Step step) {
+    private void attempt(List<SQLException> failures, Step step) {
+        if (stopping.getAsBoolean()) {
+            return;
+        }
         try {
             step.run();
         } catch (SQLException e) {
@@ -180,7 +192,7 @@ public final class Retention implements Housekeeping {
     }
 
     private void cleanHistory(RetentionRules rules) throws SQLException {
-        Archiving archiving = new Archiving(application, archiveAhead(rules));
+        Archiving archiving = new Archiving(application, archiveAhead(rules), stopping);
         Instant before = rules.historyCutoff(application.name());
         for (String table : history().rotate(rules.longest(Kind.HISTORY), before, archiving::archive)) {
             if (OldRows.inHistory(transactions, table, before)) {
@@ -201,7 +213,7 @@ public final class Retention implements Housekeeping {
         Duration period = Collections.max(List.of(application.periods().published(), SETTLED));
         Instant until = rules.now().minus(period).truncatedTo(ChronoUnit.MILLIS);
         Optional<Boolean> done = transactions.alone(sql -> {
-            new Archiving(application, RetentionRules.read(sql).with(application))
+            new Archiving(application, RetentionRules.read(sql).with(application), stopping)
                     .archive(sql, "outbox_published", until);
             return true;
         });
@@ -234,10 +246,10 @@ public final class Retention implements Housekeeping {
     private void inBatches(Sql.Work<Boolean> batch) throws SQLException {
         long until = nanoClock.getAsLong() + LONGEST_RUN_NANOS;
         boolean more = true;
-        while (more && nanoClock.getAsLong() - until < 0) {
+        while (more && !stopping.getAsBoolean() && nanoClock.getAsLong() - until < 0) {
             long begin = nanoClock.getAsLong();
             more = transactions.alone(batch).orElse(false);
-            if (more) {
+            if (more && !stopping.getAsBoolean()) {
                 LockSupport.parkNanos(RESTS * (nanoClock.getAsLong() - begin));
             }
         }

@@ -167,6 +167,29 @@ abstract class RetentionContract {
     }
 
     @Test
+    void aStopEndsTheRunAfterItsBatch() throws SQLException {
+        published(OffsetDateTime.now().minusHours(40), 1_000);
+        published(OffsetDateTime.now().minusHours(30), 20);
+        AtomicBoolean stopping = new AtomicBoolean();
+        Retention retention = retention(Duration.ofDays(1), events -> stopping.set(true));
+        retention.stopWhen(stopping::get);
+        retention.run();
+        assertThat(count("outbox_published")).isEqualTo(20);
+    }
+
+    @Test
+    void noArchiveIsCalledAfterAStopAndItsRowsStay() throws SQLException {
+        published(OffsetDateTime.now().minusHours(30), 20);
+        AtomicBoolean stopping = new AtomicBoolean();
+        List<PublishedArchive.Published> late = new ArrayList<>();
+        Retention retention = retention(Duration.ofDays(1), events -> stopping.set(true), late::addAll);
+        retention.stopWhen(stopping::get);
+        assertThatThrownBy(retention::run).hasMessageContaining("stopping");
+        assertThat(late).isEmpty();
+        assertThat(count("outbox_published")).isEqualTo(20);
+    }
+
+    @Test
     void whatAnArchiveDoesNotTakeStaysAndComesAgain() throws SQLException {
         published(OffsetDateTime.now().minusHours(30), 20);
         AtomicBoolean full = new AtomicBoolean(true);
