@@ -98,7 +98,8 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         }
     }
 
-    synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE - 1) Startup event) {
+    /** Just before the consumers start. Weld subtracts priorities, so a higher one could overflow beside a negative one. */
+    synchronized void applicationStarted(@Observes @Priority(Integer.MAX_VALUE / 2 - 1) Startup event) {
         requireTransactions();
         started = true;
         waiting.forEach(loop -> loop.start(ServerThreads.factory()));

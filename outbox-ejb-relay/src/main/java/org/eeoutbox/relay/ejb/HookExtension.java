@@ -1,10 +1,7 @@
 package org.eeoutbox.relay.ejb;
 
-import jakarta.enterprise.context.BeforeDestroyed;
-import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
@@ -14,9 +11,11 @@ import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import jakarta.enterprise.inject.spi.configurator.ObserverMethodConfigurator;
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.eeoutbox.relay.Notice;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -24,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports when the application's own life-cycle observers run. Weld fires these events for one module at a time, and on Payara a WAR's
- * libraries are not in the module of its classes: they start first and stop last, whatever their observers' priorities. So each class
+ * Reports when the observers of the application's start run. Weld fires these events for one module at a time, and on Payara a WAR's
+ * libraries are not in the module of its classes: they start first, whatever their observers' priorities. So each class
  * with such an observer gets further ones under its own name, which Weld puts into its module. A container service; not for use by
  * applications. Thread-safe.
  */
@@ -34,10 +33,13 @@ public class HookExtension implements Extension {
     /** Weld compares priorities by subtraction, so a negative one can overflow and come last. */
     static final int FIRST = 0;
 
+    /** Leaves room to subtract an application's negative priority. */
+    static final int LAST = Integer.MAX_VALUE / 2;
+
     private final Set<Class<?>> starting = ConcurrentHashMap.newKeySet();
-    private final Set<Class<?>> stopping = ConcurrentHashMap.newKeySet();
+    private final NavigableSet<Integer> initializedPriorities = new ConcurrentSkipListSet<>(Set.of(FIRST));
+    private final NavigableSet<Integer> startupPriorities = new ConcurrentSkipListSet<>();
     private final StartHooks start = new StartHooks();
-    private volatile Runnable beforeStop = () -> {};
     private volatile boolean hasNode;
     private volatile @Nullable Thread starter;
 
@@ -52,12 +54,12 @@ public class HookExtension implements Extension {
             return;
         }
         Set<Annotation> qualifiers = observer.getObservedQualifiers();
-        if (observer.getObservedType().equals(Startup.class) || qualifiers.contains(Initialized.Literal.APPLICATION)) {
+        if (observer.getObservedType().equals(Startup.class)) {
             starting.add(type);
-        } else if (observer.getObservedType().equals(Shutdown.class)
-                || qualifiers.contains(BeforeDestroyed.Literal.APPLICATION)
-                || qualifiers.contains(Destroyed.Literal.APPLICATION)) {
-            stopping.add(type);
+            startupPriorities.add(observer.getPriority());
+        } else if (qualifiers.contains(Initialized.Literal.APPLICATION)) {
+            starting.add(type);
+            initializedPriorities.add(observer.getPriority());
         }
     }
 
@@ -74,14 +76,18 @@ public class HookExtension implements Extension {
         }
         for (Class<?> type : starting) {
             start.expect(type);
-            add(discovery, type, Object.class, FIRST, () -> begun(type)).addQualifier(Initialized.Literal.APPLICATION);
-            add(discovery, type, Startup.class, Integer.MAX_VALUE, () -> start.ended(type));
+            add(discovery, type, Object.class, initializedPriorities.first(), () -> begun(type))
+                    .addQualifier(Initialized.Literal.APPLICATION);
+            add(discovery, type, Startup.class, afterStartupObservers(), () -> start.ended(type));
         }
-        for (Class<?> type : stopping) {
-            add(discovery, type, Shutdown.class, FIRST, () -> beforeStop.run());
-            add(discovery, type, Object.class, FIRST, () -> beforeStop.run())
-                    .addQualifier(BeforeDestroyed.Literal.APPLICATION);
+    }
+
+    /** Stays next to the application's priorities, since a distant one could overflow in a comparison and disorder them. */
+    private int afterStartupObservers() {
+        if (startupPriorities.isEmpty()) {
+            return LAST;
         }
+        return (int) Math.min(startupPriorities.last() + 1L, Integer.MAX_VALUE);
     }
 
     private static ObserverMethodConfigurator<Object> add(
@@ -94,9 +100,8 @@ public class HookExtension implements Extension {
                 .notifyWith(context -> action.run());
     }
 
-    /** Sets what to run once after the observers of the start, which may be now, and before each module's observers of the stop. */
-    public void connect(Runnable afterStart, Runnable stop) {
-        beforeStop = stop;
+    /** Sets what to run once after the observers of the start, which may be now. */
+    public void whenStarted(Runnable afterStart) {
         start.whenEnded(afterStart, System.nanoTime());
     }
 

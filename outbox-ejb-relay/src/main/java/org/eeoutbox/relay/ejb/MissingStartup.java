@@ -45,7 +45,7 @@ class MissingStartup implements EventContext<Startup>, EventMetadata {
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile OptionalLong initializedAt = OptionalLong.empty();
 
-    void initialized(@Observes @Priority(Integer.MAX_VALUE) @Initialized(ApplicationScoped.class) Object context) {
+    void initialized(@Observes @Priority(HookExtension.LAST) @Initialized(ApplicationScoped.class) Object context) {
         initializedAt = OptionalLong.of(System.nanoTime());
     }
 

@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.node.Node;
@@ -27,6 +28,7 @@ import org.eeoutbox.relay.node.Node;
 public abstract class RelayTimer {
 
     private final Map<String, Runnable> tasks = new ConcurrentHashMap<>();
+    private final EarlyStop earlyStop = new EarlyStop();
 
     @Inject
     private ChannelExtension plan;
@@ -74,8 +76,10 @@ public abstract class RelayTimer {
                 threads == null ? unnamedThreads : threads, contexts == null ? unnamedContexts : contexts);
         running.holdConsumers();
         node = running.start(plan, beans, host, this::repeat);
-        hooks.connect(running::releaseConsumers, node::stop);
+        hooks.whenStarted(running::releaseConsumers);
         health.report(node::status);
+        Executor inApplication = host.parts();
+        earlyStop.register(timers, () -> inApplication.execute(node::stop));
     }
 
     private void repeat(String name, Runnable task, Duration first, Duration interval) {
@@ -96,6 +100,7 @@ public abstract class RelayTimer {
 
     @PreDestroy
     void stop() {
+        earlyStop.remove();
         if (node != null) {
             node.stop();
         }

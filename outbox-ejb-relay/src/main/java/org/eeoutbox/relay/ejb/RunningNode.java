@@ -93,7 +93,7 @@ public class RunningNode implements RelayStatus {
     }
 
     /** Consumers start after the application's own observers. Servers differ in whether those come before the EJB's start. */
-    void applicationStarted(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+    void applicationStarted(@Observes @Priority(HookExtension.LAST) Startup event) {
         assumeStarted();
     }
 

@@ -43,7 +43,7 @@ class ServerBeans implements Extension {
                 event.getInjectionPoint().getType(), event.getInjectionPoint().getQualifiers()));
     }
 
-    void supply(@Observes @Priority(Integer.MAX_VALUE) AfterBeanDiscovery discovery, BeanManager beans) {
+    void supply(@Observes @Priority(Integer.MAX_VALUE / 2) AfterBeanDiscovery discovery, BeanManager beans) {
         Map<Requirement, Class<?>> missing = new HashMap<>();
         for (Requirement each : required) {
             if (each.raw() instanceof Class<?> type

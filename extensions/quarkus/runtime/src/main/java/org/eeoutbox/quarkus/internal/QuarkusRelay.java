@@ -50,12 +50,18 @@ public class QuarkusRelay {
         capture.connect(discovery.capture);
     }
 
-    /** After the checks of the tables. The last observer, in {@link RunningNode}, starts the consumers. */
+    /** After the checks of the tables. */
     void start(
             @Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event,
             @Any Instance<Object> beans,
             RunningNode running) {
+        running.holdConsumers();
         node = running.start(discovery.channels, beans, work -> thread(work, "outbox"), this::repeat);
+    }
+
+    /** After the application's own observers. Unlike Weld, Quarkus orders extreme priorities correctly. */
+    void startConsumers(@Observes @Priority(Integer.MAX_VALUE) StartupEvent event, RunningNode running) {
+        running.releaseConsumers();
     }
 
     @SuppressWarnings({"FutureReturnValueIgnored", "UnusedVariable"}) // The work lets nothing out, and needs no name.

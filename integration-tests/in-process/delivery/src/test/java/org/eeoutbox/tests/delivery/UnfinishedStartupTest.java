@@ -50,7 +50,7 @@ class UnfinishedStartupTest {
     }
 
     private boolean tickInAnHour() {
-        hooks.connect(() -> {}, () -> {});
+        hooks.whenStarted(() -> {});
         return hooks.tick(System.nanoTime() + Duration.ofHours(1).toNanos());
     }
 

@@ -53,6 +53,33 @@ abstract class EarContract extends EarFixture {
         assertThat(journal("held")).containsExactlyInAnyOrder(CHANGES);
     }
 
+    @Test
+    @Tag("smoke")
+    void consumersStopBeforeTheEjbsThatTheyCall() throws Exception {
+        undeployUnderLoad("wars_", example.local("outbox.table.prefix=wars_"));
+    }
+
+    @Test
+    void consumersStopBeforeTheEjbsOfAnEarWithoutAWar() throws Exception {
+        undeployUnderLoad(
+                "jar_", example.local("outbox.table.prefix=jar_").without(".*[.]war|META-INF/application.xml"));
+    }
+
+    /** The backlog stays behind, so each caller needs tables with a prefix of its own. */
+    private void undeployUnderLoad(String prefix, Archive ear) throws Exception {
+        sql("DROP TABLE IF EXISTS booking; CREATE TABLE booking (account text)");
+        int from = server.process().logText().length();
+        List<Class<?>> classes = List.of(Bookkeeper.class, Bookkeeper.Charged.class, Ledger.class, FirstCharges.class);
+        deploy(NAME, ear.module(Enterprise.CORE, core -> classes.forEach(type -> core.withClass("", type))));
+        awaitRows("SELECT account FROM booking LIMIT 10", 10);
+
+        undeploy();
+
+        assertThat(sql("SELECT count(*) FROM booking")).isEqualTo(sql("SELECT count(*) FROM " + prefix + "inbox"));
+        assertThat(server.process().logText().substring(from).lines())
+                .noneMatch(line -> line.contains(Bookkeeper.FAILED) || line.contains("OUTBOX-226"));
+    }
+
     /** Has a name of its own: Open Liberty finds no health checks in an EAR that it has checked, removed and got again. */
     @Test
     void consoleHealthAndMetricsShowTheRelay() throws Exception {

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.DatabaseServer;
@@ -18,20 +21,28 @@ import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.ordinary.hooks.EjbHooks;
 import org.eeoutbox.tests.ordinary.hooks.Hooks;
+import org.eeoutbox.tests.ordinary.ledger.Bookkeeper;
+import org.eeoutbox.tests.ordinary.ledger.FirstCharges;
+import org.eeoutbox.tests.ordinary.ledger.Ledger;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which of an application's hooks run without consumers, at a start with a backlog and at a SIGTERM under load. */
+/**
+ * Which of an application's hooks run without consumers, at a start with a backlog and at a SIGTERM under load. A second application,
+ * which has no hook for its stop, must lose no effect at that SIGTERM or at an undeployment.
+ */
 @NullMarked
 class LifecycleIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int UNDEPLOYMENTS = Integer.getInteger("outbox.tests.undeployments", 1);
 
     private Path directory;
     private Path hooks;
     private DatabaseServer postgres;
     private Database database;
+    private Database ledger;
 
     @BeforeEach
     void prepare() throws IOException, SQLException {
@@ -39,6 +50,11 @@ class LifecycleIT {
         hooks = Files.createFile(directory.resolve("hooks.txt"));
         postgres = Postgres.builder().fsync(false).start();
         database = new Database(postgres, "hooks");
+        ledger = new Database(postgres, "ledger");
+        try (Connection connection = DriverManager.getConnection(ledger.url(), postgres.user(), postgres.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE booking (account text)");
+        }
     }
 
     @AfterEach
@@ -54,9 +70,12 @@ class LifecycleIT {
                 .library(postgres.product().driverJar())
                 .systemProperty("hooks.file", hooks.toString())
                 .jdbcResource(JdbcResource.of("jdbc/hooks", postgres).with("URL", database.url()))
-                .deploy(war("jdbc/hooks"))
+                .jdbcResource(JdbcResource.of("jdbc/ledger", postgres).with("URL", ledger.url()))
+                .autodeploy()
+                .deploy(hooksWar("jdbc/hooks"))
                 .start()) {
             server.awaitLog(0, " ready in ");
+            redeployUnderLoad(server);
             terminateUnderLoad(server);
         }
     }
@@ -65,9 +84,12 @@ class LifecycleIT {
     void onWildFly() throws IOException {
         try (AppServer server = WildFly.in(directory)
                 .systemProperty("hooks.file", hooks.toString())
+                .scanOften()
+                .dataSource("java:/jdbc/ledger", ledger.url(), postgres.user(), postgres.password())
                 .dataSource("java:/jdbc/hooks", database.url(), postgres.user(), postgres.password())
-                .deploy(war("java:/jdbc/hooks"))
+                .deploy(hooksWar("java:/jdbc/hooks"))
                 .start()) {
+            redeployUnderLoad(server);
             terminateUnderLoad(server);
         }
     }
@@ -77,20 +99,57 @@ class LifecycleIT {
         try (AppServer server = OpenLiberty.in(directory)
                 .serverXml(Servers.LIBERTY)
                 .systemProperty("hooks.file", hooks.toString())
+                .dataSource("jdbc/ledger", ledger.url(), postgres.user(), postgres.password())
                 .dataSource("jdbc/hooks", database.url(), postgres.user(), postgres.password())
-                .deploy(war("jdbc/hooks"))
+                .deploy(hooksWar("jdbc/hooks"))
                 .start()) {
+            redeployUnderLoad(server);
             terminateUnderLoad(server);
         }
     }
 
-    private Path war(String dataSource) throws IOException {
-        return War.create(directory.resolve("hooks.war"))
+    private War war(String name, String dataSource) throws IOException {
+        return War.create(directory.resolve(name))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
-                .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""))
+                .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""));
+    }
+
+    private Path hooksWar(String dataSource) throws IOException {
+        return war("hooks.war", dataSource)
                 .withClass(Hooks.class)
                 .withClass(EjbHooks.class)
                 .path();
+    }
+
+    private void redeployUnderLoad(AppServer server) throws IOException {
+        Path war = war("ledger.war", "jdbc/ledger")
+                .withClass(Bookkeeper.class)
+                .withClass(Ledger.class)
+                .withClass(FirstCharges.class)
+                .path();
+        deployAndAwaitBookings(server, war);
+        for (int i = 0; i < UNDEPLOYMENTS; i++) {
+            server.undeploy(war);
+            assertNoBookingIsMissing(server);
+            deployAndAwaitBookings(server, war);
+        }
+    }
+
+    private void deployAndAwaitBookings(AppServer server, Path war) throws IOException {
+        int before = bookings();
+        server.deploy(war);
+        await().atMost(TIMEOUT).until(() -> bookings() > before + 10);
+    }
+
+    private int bookings() {
+        return ledger.rows("SELECT account FROM booking").size();
+    }
+
+    private void assertNoBookingIsMissing(AppServer server) throws IOException {
+        assertThat(bookings())
+                .as("bookings of the processed events")
+                .isEqualTo(ledger.rows("SELECT consumer FROM outbox_inbox").size());
+        assertThat(server.logText().lines()).noneMatch(line -> line.contains(Bookkeeper.FAILED));
     }
 
     private void terminateUnderLoad(AppServer server) throws IOException {
@@ -112,8 +171,12 @@ class LifecycleIT {
                         "Startup alone",
                         "Shutdown alone",
                         "BeforeDestroyed alone",
-                        "PreDestroy alone");
-        assertThat(server.logText()).doesNotContain("OUTBOX-209");
+                        "contextDestroyed alone",
+                        "EJB PreDestroy alone",
+                        "PreDestroy alone")
+                .containsSubsequence("Migration alone", "Startup alone");
+        assertNoBookingIsMissing(server);
+        assertThat(server.logText()).doesNotContain("OUTBOX-209", "OUTBOX-226");
         assertThat(database.rows("SELECT aggregateid FROM outbox_event")).contains("farewell-0");
         assertThat(database.rows("SELECT id FROM outbox_waiting WHERE attempts > 0"))
                 .isEmpty();

@@ -91,6 +91,10 @@ public final class Hooks {
             watch("Initialized");
         }
 
+        void migrate(@Observes @Priority(-10) Startup event) {
+            watch("Migration", 0);
+        }
+
         void startup(@Observes Startup event) {
             // Longer than the outbox waits for a container that fires no such event.
             watch("Startup", 5);

@@ -1,0 +1,73 @@
+package org.eeoutbox.relay.ejb;
+
+import java.lang.System.Logger.Level;
+import java.lang.reflect.InvocationHandler;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.reflect.Reflection;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Has the server stop the node before any EJB, servlet or listener of the application. A consumer that calls a stopped EJB and catches
+ * the exception would commit without its effect.
+ *
+ * <p>No standard callback comes early enough. Open Liberty destroys singletons before it notifies a WAR's listeners and observers,
+ * WildFly stops an EAR's modules in parallel, and an EAR need not have a WAR. So each server's own API is called by name.
+ */
+@NullMarked
+final class EarlyStop {
+    private static final String LOGGER = "org.eeoutbox.relay";
+    private static final LogMessage UNAVAILABLE = () -> new LogMessage.Definition(
+            LOGGER,
+            226,
+            Level.WARNING,
+            "The outbox cannot stop its consumers before the application's EJBs on this version of the server: %s."
+                    + " Let an EJB's exceptions propagate from your consumers, or a stop can lose their effects."
+                    + " docs/reference/guards.md lists the versions on which it can.");
+
+    /** A listener in the server, which keeps the application's classes until it is removed. */
+    interface Registration {
+        void remove() throws ReflectiveOperationException;
+    }
+
+    private Registration registration = () -> {};
+
+    /**
+     * Call it while the relay's EJB starts. Does nothing on an unknown server.
+     *
+     * @param timers that EJB's timer service, whose class identifies the server and can load its other classes
+     */
+    void register(Object timers, Runnable stop) {
+        String type = timers.getClass().getName();
+        try {
+            if (type.startsWith("com.sun.ejb.")) {
+                registration = PayaraStop.register(stop);
+            } else if (type.startsWith("org.jboss.")) {
+                registration = WildFlyStop.register(timers, stop);
+            } else if (type.startsWith("com.ibm.")) {
+                registration = LibertyStop.register(timers, stop);
+            }
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            UNAVAILABLE.log(e, e.toString());
+        }
+    }
+
+    void remove() {
+        try {
+            registration.remove();
+        } catch (ReflectiveOperationException e) {
+            Log.named(LOGGER).log(Level.DEBUG, "The server may keep the class loader of the application.", e);
+        }
+    }
+
+    /** Implements an interface of the server. The handler gets the calls of the named method, and the other methods do nothing. */
+    @SuppressWarnings("ReferenceEquality") // The proxy's own equals.
+    static Object listener(Class<?> type, String name, InvocationHandler handler) {
+        return Reflection.implement(type, (proxy, method, arguments) -> switch (method.getName()) {
+            case "equals" -> proxy == arguments[0];
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "toString" -> EarlyStop.class.getName();
+            default -> method.getName().equals(name) ? handler.invoke(proxy, method, arguments) : null;
+        });
+    }
+}
