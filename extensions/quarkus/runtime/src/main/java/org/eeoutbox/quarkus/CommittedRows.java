@@ -17,11 +17,12 @@ import org.eeoutbox.jpa.store.Waiting;
 /** Reads the tables outside the test's transaction. Each query is one statement, since the relay moves rows between them meanwhile. */
 record CommittedRows(Schema schema) {
 
+    private static final String SELECT_FROM =
+            "SELECT position, id, channel, aggregatetype, aggregateid, type, schema_version, sequence, content_type, headers, payload FROM ";
+
     private static final String EVENTS = Stream.of(
                     "outbox_event", "outbox_waiting", "outbox_quarantine", "outbox_published")
-            .map(table ->
-                    "SELECT position, id, channel, aggregatetype, aggregateid, type, schema_version, sequence, content_type, headers, payload FROM "
-                            + table)
+            .map(table -> SELECT_FROM + table)
             .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY 1"));
 
     private static final String BUSY = "SELECT channel FROM outbox_event UNION SELECT channel FROM outbox_waiting"
@@ -43,6 +44,12 @@ record CommittedRows(Schema schema) {
                     EVENTS);
             return List.copyOf(byId.values());
         });
+    }
+
+    List<OutboxMessage> quarantined() {
+        return List.copyOf(read(sql -> sql.list(
+                row -> EventTable.message(row, row.getString("channel"), row.getObject("sequence") != null),
+                SELECT_FROM + "outbox_quarantine ORDER BY position")));
     }
 
     /** The channels that have an event that is due, or whose call is running. */

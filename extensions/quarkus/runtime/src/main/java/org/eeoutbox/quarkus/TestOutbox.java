@@ -84,6 +84,15 @@ public final class TestOutbox {
         return codec.decode(rows.eventsExceptOn(delivery.parkedChannels()), type);
     }
 
+    /**
+     * Reads the events that have failed permanently or used up their attempts, including those of earlier tests.
+     *
+     * @return the messages, in the order in which they were stored. A parked one has the channel {@code <channel>@<consumer>}
+     */
+    public List<OutboxMessage> quarantined() {
+        return rows.quarantined();
+    }
+
     /** {@linkplain #relay(Duration) Waits for the relay} for up to a minute. */
     public void relay() {
         relay(Duration.ofMinutes(1));

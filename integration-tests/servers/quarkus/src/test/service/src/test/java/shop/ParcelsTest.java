@@ -47,6 +47,7 @@ class ParcelsTest {
 
         assertEquals(List.of(-1, 2), committed("parked"));
         assertEquals(0, effects("parked"));
+        assertEquals(1, outbox.quarantined().stream().filter(each -> each.aggregateId().equals("parked")).count());
     }
 
     @Test
