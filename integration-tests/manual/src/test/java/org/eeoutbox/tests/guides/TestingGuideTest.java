@@ -15,6 +15,16 @@ class TestingGuideTest {
                 .containsIgnoringWhitespaces(PAGE.block("xml", "outbox-testing"));
     }
 
+    @Test
+    void theTutorialsPermanentFailureIsQuarantined() throws Exception {
+        String check = Guide.quote("getting-started.md", "java", "PermanentFailureException");
+        new Project()
+                .edit("Billing", "package shop;", "package shop; import org.eeoutbox.PermanentFailureException;")
+                .edit("Billing", "em.persist(", check + "em.persist(")
+                .test(Guide.quote("getting-started.md", "java", "class BillingTest"))
+                .runTests();
+    }
+
     /** The first test passes with the mailer too, so one project serves all. */
     @Test
     void theSamplesPass() throws Exception {

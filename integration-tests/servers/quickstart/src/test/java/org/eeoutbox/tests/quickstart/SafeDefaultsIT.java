@@ -58,13 +58,13 @@ class SafeDefaultsIT {
                         .doesNotHaveDuplicates();
                 shop.sql("DELETE FROM outage");
                 shop.awaitParcels(40);
-                assertOnlyThePoisonIsQuarantined(shop);
+                assertOnlyThePoisonKeepsFailing(shop);
             }
         }
     }
 
     private static void addKeyWithABacklog(Installation shop) throws Exception {
-        assertThat(shop.settings).contains("outbox.defaults=2");
+        assertThat(shop.settings).contains("outbox.defaults=3");
         shop.start(shop.settings.replaceAll("(?m)^(outbox\\.defaults|.*group\\.id)=.*$", ""));
         shop.order(1, 10);
         shop.awaitParcels(10);
@@ -78,17 +78,19 @@ class SafeDefaultsIT {
         shop.sql("DELETE FROM outage");
         shop.start(shop.settings);
         shop.awaitParcels(20);
-        assertThat(Files.readString(shop.server.log())).contains("OUTBOX-395 Using outbox.defaults=2.");
+        assertThat(Files.readString(shop.server.log())).contains("OUTBOX-395 Using outbox.defaults=3.");
     }
 
     /** Ends the delays between the attempts that the outage has spared it. */
-    private static void assertOnlyThePoisonIsQuarantined(Installation shop) throws SQLException {
+    private static void assertOnlyThePoisonKeepsFailing(Installation shop) throws SQLException {
         await().atMost(ShopClient.TIMEOUT).until(() -> {
             shop.sql("UPDATE outbox_waiting SET available_at = now() WHERE reason = 'retry' AND available_at > now()");
-            return shop.sql("SELECT 1 FROM outbox_event UNION SELECT 1 FROM outbox_waiting")
-                    .isEmpty();
+            return !shop.sql("SELECT 1 FROM outbox_waiting WHERE attempts > 10").isEmpty();
         });
-        assertThat(shop.sql("SELECT convert_from(payload, 'UTF8')::json ->> 'total' FROM outbox_quarantine"))
+        assertThat(shop.sql("SELECT 1 FROM outbox_quarantine")).isEmpty();
+        assertThat(
+                        shop.sql(
+                                "SELECT convert_from(payload, 'UTF8')::json ->> 'total' FROM outbox_waiting WHERE attempts > 10"))
                 .containsExactly(Courier.POISON);
         shop.awaitParcels(40);
     }
