@@ -49,6 +49,12 @@ public enum RelayLog implements LogMessage {
             "'outbox.relay.backlog-share' has no effect, since %s. To limit the drain of a backlog otherwise, set"
                     + " 'outbox.channel.<name>.max-rate'."),
     RELEASE(225, Level.INFO, "This is EE Outbox %s."),
+    NO_EARLY_STOP(
+            226,
+            Level.WARNING,
+            "The outbox cannot stop its consumers before the application's EJBs on this version of the server: %s."
+                    + " Let an EJB's exceptions propagate from your consumers, or a stop can lose their effects."
+                    + " docs/reference/guards.md lists the versions on which it can."),
     NO_STARTUP(
             209,
             Level.WARNING,

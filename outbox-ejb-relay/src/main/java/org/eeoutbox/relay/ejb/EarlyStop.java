@@ -3,8 +3,8 @@ package org.eeoutbox.relay.ejb;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationHandler;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.reflect.Reflection;
+import org.eeoutbox.relay.RelayLog;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,15 +16,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class EarlyStop {
-    private static final String LOGGER = "org.eeoutbox.relay";
-    private static final LogMessage UNAVAILABLE = () -> new LogMessage.Definition(
-            LOGGER,
-            226,
-            Level.WARNING,
-            "The outbox cannot stop its consumers before the application's EJBs on this version of the server: %s."
-                    + " Let an EJB's exceptions propagate from your consumers, or a stop can lose their effects."
-                    + " docs/reference/guards.md lists the versions on which it can.");
-
     /** A listener in the server, which keeps the application's classes until it is removed. */
     interface Registration {
         void remove() throws ReflectiveOperationException;
@@ -48,7 +39,7 @@ final class EarlyStop {
                 registration = LibertyStop.register(timers, stop);
             }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
-            UNAVAILABLE.log(e, e.toString());
+            RelayLog.NO_EARLY_STOP.log(e, e.toString());
         }
     }
 
@@ -56,7 +47,8 @@ final class EarlyStop {
         try {
             registration.remove();
         } catch (ReflectiveOperationException e) {
-            Log.named(LOGGER).log(Level.DEBUG, "The server may keep the class loader of the application.", e);
+            Log.named("org.eeoutbox.relay")
+                    .log(Level.DEBUG, "The server may keep the class loader of the application.", e);
         }
     }
 
