@@ -47,6 +47,15 @@ public interface RelayStatus {
     }
 
     /**
+     * Names the consumer that has lately taken the most time, for each channel that is calling its consumers now.
+     *
+     * @return by channel
+     */
+    default Map<String, String> busiestConsumers() {
+        return Map.of();
+    }
+
+    /**
      * Reports on the listed stores, without reaching their databases.
      *
      * @return by name; the default store is not among them

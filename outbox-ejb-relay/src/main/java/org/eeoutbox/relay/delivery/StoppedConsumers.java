@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Recipient;
@@ -22,7 +23,7 @@ final class StoppedConsumers {
         for (Recipient consumer : consumers) {
             int calls = consumer.isolation().stoppingCalls();
             if (calls > 0 && !consumer.isPaused()) {
-                causes.append("The consumer '" + consumer.name() + "' is stopped by " + count(calls) + ". ");
+                causes.append("The consumer '" + consumer.name() + "'" + CallReport.STOPPED_BY + count(calls) + ". ");
             }
         }
         return causes.isEmpty() ? Optional.empty() : Optional.of(causes + REMEDY);

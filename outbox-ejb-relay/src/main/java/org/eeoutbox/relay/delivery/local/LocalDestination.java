@@ -1,8 +1,11 @@
 package org.eeoutbox.relay.delivery.local;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +17,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.relay.CallReport;
+import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
@@ -184,15 +190,35 @@ public final class LocalDestination implements Destination {
     }
 
     private String progressOfCall(OutboxEvent event) {
+        Scheduler scheduler = shared.scheduler();
+        Duration slowAfter = scheduler.settings().slowAfter();
         Job job = sends.get(event.id());
-        if (job != null && shared.scheduler().isDeferred(job)) {
-            return "It is next, and waits because other calls are slow or failing.";
+        SlowCall own = job == null ? null : scheduler.progress(job).orElse(null);
+        StringJoiner report = new StringJoiner(" ");
+        if (own != null) {
+            report.add(CallReport.ofCall(own, slowAfter));
+        } else if (job != null && scheduler.isDeferred(job)) {
+            report.add("It is next, and waits because other calls are slow or failing.");
+        } else {
+            report.add("Its consumers are being called.");
         }
-        return Optional.ofNullable(job)
-                .flatMap(shared.scheduler()::progress)
-                .map(call -> call.method() + " has been running for "
-                        + call.elapsed().toSeconds() + " s.")
-                .orElse("Its consumers are being called.");
+        boolean ofCopies = !shared.consumers().batches();
+        if (ofCopies) {
+            longestCallOfOwnConsumer()
+                    .filter(call -> own == null || !call.eventId().equals(own.eventId()))
+                    .ifPresent(
+                            call -> report.add("The consumer's longest call: " + CallReport.ofCall(call, slowAfter)));
+        } else {
+            scheduler.busiestConsumer().map(CallReport::ofBusiest).ifPresent(report::add);
+        }
+        return report.toString();
+    }
+
+    /** A call that began before its event was parked belongs to no reserved row, so the parked events that wait for it report it. */
+    private Optional<SlowCall> longestCallOfOwnConsumer() {
+        return shared.scheduler().slowCalls().stream()
+                .filter(call -> Parking.channel(call.channel(), call.consumer()).equals(shared.channel()))
+                .max(Comparator.comparing(SlowCall::elapsed));
     }
 
     @Override

@@ -23,6 +23,7 @@ final class ChannelJobs {
         work.signal();
     });
     final Set<Run> runs = new HashSet<>();
+    final CallTimes times = new CallTimes();
     final CallThreads threads;
     final LongSupplier clock;
 

@@ -53,6 +53,7 @@ final class Execution implements Runnable, Watch {
     @Override
     public boolean end() {
         boolean stillOurs = jobs.read(() -> {
+            run.addCallTo(jobs.times, jobs.now());
             run.end(jobs.now());
             return !run.abandoned && !run.cancelled && !jobs.closed;
         });

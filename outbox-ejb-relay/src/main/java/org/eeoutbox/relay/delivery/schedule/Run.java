@@ -117,6 +117,13 @@ final class Run {
         reportedMinute = -1;
     }
 
+    /** Counts the time of its current call, unless that has left the channel's threads. */
+    void addCallTo(CallTimes times, long now) {
+        if (call != null && !apart) {
+            times.add(call.consumer(), now - startedAt);
+        }
+    }
+
     void end(long now) {
         call = null;
         startedAt = now;

@@ -91,6 +91,11 @@ public final class Scheduler {
         return describe(run -> run.has(job)).stream().findFirst();
     }
 
+    /** The consumer that has taken the most time lately; empty while no thread is at work. */
+    public Optional<String> busiestConsumer() {
+        return jobs.read(() -> jobs.runs.isEmpty() ? Optional.empty() : jobs.times.busiest());
+    }
+
     /** How many calls have left the channel's threads because of their consumer's trouble. */
     public int callsApart() {
         return jobs.threads.apart();
