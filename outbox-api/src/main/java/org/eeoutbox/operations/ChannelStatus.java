@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param name the channel
  * @param state the first state that applies
- * @param reason the state explained in English; not for parsing
+ * @param reason the most urgent cause and the next step, in English; not for parsing
  * @param pending events that are ready to publish
  * @param waiting events that wait for a retry, a time or another event, or have waited and are due
  * @param quarantined quarantined events
@@ -44,7 +44,10 @@ public record ChannelStatus(
          * has an event of that age. Its counts and its lag are still those of its parked events.
          */
         LAGGING,
-        /** It has quarantined events or blocked aggregates, or an event that cannot be delivered although it uses no attempt. */
+        /**
+         * It has quarantined events, blocked aggregates, a call that hangs, or an event that keeps failing or cannot be delivered
+         * although it uses no attempt.
+         */
         DEGRADED,
         /** None of the above. */
         OK

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.PrivilegeReport;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.dialect.Diagnostics;
@@ -61,7 +62,7 @@ import org.jspecify.annotations.NullMarked;
 /** The read-only views, built like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
-public class GuardedInspection implements OutboxInspection, PrivilegeReport {
+public class GuardedInspection implements OutboxInspection, PrivilegeReport, DiagnosedOverview.Source {
 
     @Inject
     private Stores stores;
@@ -99,6 +100,11 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
 
     @Override
     public Overview overview() {
+        return diagnose(Map.of()).toOverview();
+    }
+
+    @Override
+    public DiagnosedOverview diagnose(Map<String, String> busiest) {
         return access().read(
                         VIEWER,
                         "read the overview",
@@ -107,7 +113,7 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport {
                                         session.sql().now(),
                                         session.stoppedChannels(),
                                         session.subscriptions())
-                                .read());
+                                .read(busiest));
     }
 
     @Override

@@ -64,14 +64,14 @@ abstract class InspectionContract extends PendingContract {
 
         ChannelStatus orders = orders();
         assertThat(orders.state()).isEqualTo(State.LAGGING);
-        assertThat(orders.reason()).contains("at its consumer's request");
+        assertThat(orders.reason()).contains("at a consumer's request");
         assertThat(orders.oldest().map(EventInfo::id)).contains(event.id());
         assertThat(orders.oldest().flatMap(EventInfo::waiting).map(EventInfo.Waiting::reason))
                 .contains("retry-after");
     }
 
     @Test
-    void aConsumerLagsWithItsChannelAndNamesTheSlowCall() throws SQLException {
+    void aConsumerLagsWithItsChannelWhichNamesTheSlowCall() throws SQLException {
         tables.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders@shipping', 8)");
         tables.retry(Event.of("a", 1), LATER, 0);
         tables.update(
@@ -82,7 +82,8 @@ abstract class InspectionContract extends PendingContract {
         ChannelStatus shipping = inspection().overview().channels().get(2);
 
         assertThat(shipping.state()).isEqualTo(State.LAGGING);
-        assertThat(shipping.reason()).contains("0 pending and 1 waiting", "Billing.on has been running");
+        assertThat(shipping.reason()).matches("Its channel 'orders' is .* behind; see that row.");
+        assertThat(orders().reason()).isEqualTo("Billing.on has been running for 9 s.");
     }
 
     @Test
@@ -109,10 +110,12 @@ abstract class InspectionContract extends PendingContract {
         tables.block(tables.quarantined(Event.of("a", 1), "x", "x"), 0, true);
         assertThat(orders())
                 .returns(State.DEGRADED, ChannelStatus::state)
-                .returns("Quarantined events: 1. Blocked aggregates: 1.", ChannelStatus::reason);
+                .returns(
+                        "1 event is quarantined. Fix the cause and republish it, or discard it.",
+                        ChannelStatus::reason);
 
         tables.retry(Event.unordered("d"), NOON.toString(), 1);
-        assertThat(orders().reason()).contains("overdue");
+        assertThat(orders().reason()).contains("behind. Check that a relay runs");
 
         tables.update("UPDATE outbox_event SET occurred_at = ? WHERE id = ?", NOON, old.id());
         ChannelStatus lagging = orders();

@@ -207,7 +207,7 @@ abstract class ReservationContract {
         assertThat(claimable()).isEmpty();
 
         assertThat(status().state()).isEqualTo(ChannelStatus.State.OK);
-        assertThat(status().reason()).endsWith("Events in slow calls, or next for one: 1.");
+        assertThat(status().reason()).isEqualTo("Events are in slow calls, or next for one.");
         assertThat(operations.release(A, WHY).explanation()).startsWith("A consumer is processing");
         assertThat(claimable()).isEmpty();
     }
@@ -222,7 +222,7 @@ abstract class ReservationContract {
 
         assertThat(info(event).waiting().orElseThrow().reason()).isEqualTo("unknown-type");
         assertThat(info(event).hasFailed()).isFalse();
-        assertThat(status().reason()).endsWith("a deployment that knows their type: 1.");
+        assertThat(status().reason()).startsWith("No running deployment knows the type of 1 event");
         assertThat(operations.repair(id(event), MENDED, WHY).done()).isTrue();
         assertThat(operations.discard(id(event), WHY).done()).isTrue();
     }
@@ -237,7 +237,7 @@ abstract class ReservationContract {
 
         assertThat(info(event).waiting().orElseThrow().reason()).isEqualTo("wrong-store");
         assertThat(status().state()).hasToString("DEGRADED");
-        assertThat(status().reason()).endsWith("has another store, or no known one: 1.");
+        assertThat(status().reason()).startsWith("The tenant of 1 event has another store");
         assertThat(operations.discard(id(event), WHY).done()).isTrue();
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.Finding;
@@ -20,7 +21,6 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.schema.VersionRows;
 import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.operations.Overview;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the checks on one connection. A check that fails does not stop the others. */
@@ -50,7 +50,8 @@ final class Doctor {
 
     /** Returns the findings by check, in the order in which to fix them. */
     Map<String, List<Finding>> examine(
-            List<PrivilegeCheck.Role> roles, Duration transactionAge, Supplier<Overview> overview) throws SQLException {
+            List<PrivilegeCheck.Role> roles, Duration transactionAge, Supplier<DiagnosedOverview> overview)
+            throws SQLException {
         PrivilegeCheck privileges = new PrivilegeCheck(sql, scripts, diagnostics);
         Map<String, List<Finding>> results = new LinkedHashMap<>();
         results.put("schema", attempt(this::schema));

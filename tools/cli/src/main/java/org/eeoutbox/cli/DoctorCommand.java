@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
@@ -56,7 +57,7 @@ final class DoctorCommand extends BaseCommand {
                     .examine(
                             roles,
                             age,
-                            () -> StatusCommand.inspection(source, names).overview());
+                            () -> DiagnosedOverview.read(StatusCommand.inspection(source, names), Map.of()));
         }
         boolean healthy = results.values().stream()
                 .flatMap(List::stream)

@@ -8,10 +8,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -19,7 +21,6 @@ import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.OutboxInspection;
-import org.eeoutbox.operations.Overview;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "status", description = "Show each channel's state and backlog.", usageHelpAutoWidth = true)
 final class StatusCommand extends BaseCommand {
 
-    /** The reason is the last column, so it shifts no other, and its last sentences name the cause. */
+    /** The reason is the last column, so it shifts no other. A pause's reason can have any length. */
     private static final int LONGEST_CELL = 600;
 
     @Mixin
@@ -38,12 +39,12 @@ final class StatusCommand extends BaseCommand {
     @Override
     public Integer call() {
         OutboxInspection inspection = inspection(database.dataSource(environment(), false), checkedNames());
-        Overview overview = inspection.overview();
+        DiagnosedOverview overview = DiagnosedOverview.read(inspection, Map.of());
         List<ConsumerPause> pauses = inspection.pausedConsumers();
         GapReport gaps = new GapReport(inspection.consumerGaps());
         if (isJson()) {
             JsonArrayBuilder channels = Json.createArrayBuilder();
-            overview.channels().forEach(channel -> channels.add(json(channel)));
+            overview.rows().forEach(row -> channels.add(json(row.status()).add("cause", row.cause())));
             JsonArrayBuilder paused = Json.createArrayBuilder();
             pauses.forEach(pause -> paused.add(json(pause)));
             out().println(Json.createObjectBuilder()
@@ -54,7 +55,7 @@ final class StatusCommand extends BaseCommand {
                     .build());
             return 0;
         }
-        if (overview.channels().isEmpty()) {
+        if (overview.rows().isEmpty()) {
             out().println("No channels: no relay has started on these tables.");
         } else {
             List<List<String>> rows = new ArrayList<>();
@@ -68,15 +69,26 @@ final class StatusCommand extends BaseCommand {
                     "BLOCKED",
                     "OLDEST PENDING",
                     "REASON"));
-            overview.channels().stream()
-                    .map(StatusCommand::row)
+            overview.rows().stream()
+                    .map(each -> row(each.status()))
                     .sorted(Comparator.comparing(row -> row.get(0)))
                     .forEach(rows::add);
             new TableReport(out()).table(rows);
+            overview.rows().forEach(this::suggestCommand);
         }
         pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
         gaps.print(out());
         return 0;
+    }
+
+    private void suggestCommand(DiagnosedOverview.Row row) {
+        if (row.command() != null) {
+            String name = row.status().name();
+            String subject = ParkingChannel.parse(name)
+                    .map(parked -> parked.consumer() + " on " + parked.channel())
+                    .orElse(name);
+            tell("For " + Texts.cell(subject, LONGEST_CELL) + ": " + row.command());
+        }
     }
 
     private static String describe(ConsumerPause pause) {

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.view.Cause;
 import org.eeoutbox.jpa.operations.view.OverviewQuery;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -19,7 +22,6 @@ import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
-import org.eeoutbox.operations.Overview;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,12 +42,13 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
             "Check that the application runs, and that its consumers' calls return."
                     + " With on-failure=park, 'outboxctl pause --consumer' for a slow consumer lets the others go on.";
 
-    List<Finding> run(Overview overview) throws SQLException {
+    List<Finding> run(DiagnosedOverview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
         Optional<Set<String>> offered = offered();
         List<SubscriptionTable.Row> consumers = consumers();
         Set<String> local = localChannels(consumers);
-        for (ChannelStatus channel : overview.channels()) {
+        for (DiagnosedOverview.Row row : overview.rows()) {
+            ChannelStatus channel = row.status();
             if (isPausedBrokerConsumer(channel, consumers)) {
                 findings.add(
                         new Finding(
@@ -53,6 +56,11 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                 about(channel.name()) + channel.reason(),
                                 "Once the cause is gone, run 'outboxctl resume' with --consumer."
                                         + " Until then, watch the broker's retention, or with on-failure=park the database's disk."));
+            } else if (blocksNothing(row)) {
+                findings.add(new Finding(
+                        Finding.Severity.ADVICE,
+                        about(channel.name()) + channel.reason(),
+                        findCause(channel, offered)));
             } else if (!lagsOnlyWithItsChannel(channel)) {
                 state(channel, offered, local.contains(channel.name())).ifPresent(findings::add);
             }
@@ -106,6 +114,15 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                 && row.stoppedChannels().contains(channel.name()))
                 && !sql.exists(
                         "SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel.name());
+    }
+
+    /** Long calls and an unordered event's retries are normal in some applications, and must not fail a deployment's check. */
+    private static boolean blocksNothing(DiagnosedOverview.Row row) {
+        ChannelStatus channel = row.status();
+        return channel.state() == ChannelStatus.State.DEGRADED
+                && channel.quarantined().value() + channel.blocked().value() == 0
+                && Stream.of(Cause.CALLS_HANG, Cause.CONSUMER_STOPPED, Cause.KEEPS_FAILING)
+                        .anyMatch(cause -> cause.code().equals(row.cause()));
     }
 
     /** The channels that are known to have no broker. */

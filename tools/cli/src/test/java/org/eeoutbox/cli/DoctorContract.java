@@ -175,7 +175,7 @@ abstract class DoctorContract {
         UUID id = insert(sql);
         assertThat(findings("unread")).contains("error Channel 'orders': No relay has registered");
         sql.update("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 2)");
-        assertThat(findings("unread")).contains("outside the channel's 2 shards", "oldest pending event");
+        assertThat(findings("unread")).contains("outside the channel's 2 shards", "behind");
         assertThat(run("doctor").exitCode()).isEqualTo(1);
 
         JsonObject channel =

@@ -175,14 +175,14 @@ class ParkedEventsTest {
         assertThat(run("doctor").out()).doesNotContain(fix);
         sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
                 + " available_at = DATEADD(HOUR, -1, NOW())");
-        assertThat(run("doctor").out()).contains("Channel 'orders@billing'", "overdue", "consumer 'billing'", fix);
+        assertThat(run("doctor").out()).contains("Channel 'orders@billing'", "1 h behind", "consumer 'billing'", fix);
     }
 
     @Test
     void doctorNamesTheConsumerThatQuarantinedCopiesNeed() {
         change("skip --yes orders@billing order ann " + COPY);
 
-        assertThat(run("doctor").out()).contains("Quarantined events: 1", "parked for the consumer 'billing'");
+        assertThat(run("doctor").out()).contains("1 event is quarantined", "parked for the consumer 'billing'");
     }
 
     @Test
@@ -201,7 +201,7 @@ class ParkedEventsTest {
         sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
                 + " available_at = DATEADD(HOUR, -1, NOW())");
         assertThat(run("doctor").out())
-                .contains("overdue", "consumer 'billing'")
+                .contains("1 h behind", "consumer 'billing'")
                 .doesNotContain("renamed");
 
         change("skip --yes orders@billing order ann " + COPY);
@@ -209,7 +209,7 @@ class ParkedEventsTest {
         assertThat(poison.exitCode()).isEqualTo(1);
         assertThat(poison.out())
                 .contains(
-                        "Quarantined events: 1",
+                        "1 event is quarantined",
                         "consumer 'billing'",
                         "'outboxctl find --channel orders --consumer billing'")
                 .doesNotContain("renamed", "first discard", "on-failure", "tenant");
@@ -234,7 +234,7 @@ class ParkedEventsTest {
         change("skip --yes orders@billing order ann " + COPY);
         sql.update("DELETE FROM outbox_schema WHERE version > 5");
 
-        assertThat(run("doctor").out()).contains("Quarantined events: 1").doesNotContain("renamed");
+        assertThat(run("doctor").out()).contains("1 event is quarantined").doesNotContain("renamed");
     }
 
     @Test

@@ -242,7 +242,7 @@ class RunbookIT {
                 + " VALUES ('orders', 'billing', TRUE, FALSE, now())");
         String paused = "SELECT consumer FROM outbox_subscription WHERE paused_since IS NOT NULL";
 
-        assertThat(run("status")).contains("Quarantined events: 1");
+        assertThat(run("status")).contains("1 event is quarantined");
         run("pause");
         assertThat(database.sql(paused)).containsExactly("billing");
         shop.maxBytes = 100;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What status and doctor say while billing is sick or paused. It shares the local channel orders with shipping, and both park. */
@@ -55,15 +56,13 @@ class SickConsumerStatusTest {
 
         JsonObject shipping = status(SHIPPING);
         assertThat(shipping.getString("state")).isEqualTo("lagging");
-        assertThat(shipping.getString("reason"))
-                .startsWith("Its channel 'orders' is behind, with 104 pending and 1 waiting")
-                .contains("Billing.charge has been running for 55 s.", "parked for the consumer 'billing': 1")
-                .doesNotContain("No event is late");
+        assertThat(shipping.getString("reason")).isEqualTo("Its channel 'orders' is 12 min behind; see that row.");
+        assertThat(shipping.getString("cause")).isEqualTo("see-channel");
         assertThat(shipping.getJsonObject("pending").getInt("value")).isZero();
         assertThat(shipping.getInt("lagSeconds")).isZero();
-        assertThat(reason("orders")).contains("Billing.charge has been running", "parked for the consumer 'billing'");
-        assertThat(reason(BILLING)).contains("retried after CallTimeoutException: 1");
-        assertThat(run("status").out()).containsPattern("orders +shipping +lagging .*consumer 'billing': 1");
+        assertThat(reason("orders")).startsWith("Calls hang: Billing.charge has been running for 55 s.");
+        assertThat(reason(BILLING)).contains("1 event will be retried after CallTimeoutException");
+        assertThat(run("status").out()).containsPattern("orders +shipping +lagging .*see that row");
     }
 
     @Test
@@ -82,8 +81,8 @@ class SickConsumerStatusTest {
     void aBacklogIsNamedBeforeItIsAMinuteOld() throws SQLException {
         pending("orders", 104, 15);
 
-        assertThat(reason(SHIPPING)).contains("104 pending").doesNotContain("No event is late");
-        assertThat(reason("orders")).contains("104 pending").doesNotContain("No event is late");
+        assertThat(reason(SHIPPING)).contains(" behind").doesNotContain("No event is late");
+        assertThat(reason("orders")).contains(" behind").doesNotContain("No event is late");
     }
 
     @Test
@@ -91,7 +90,7 @@ class SickConsumerStatusTest {
         waiting("orders", 600, "running", "running", "Billing.charge has been running for 599 s.");
 
         assertThat(status(SHIPPING).getString("state")).isEqualTo("lagging");
-        assertThat(reason(SHIPPING)).contains("Billing.charge");
+        assertThat(status("orders").getString("state")).isEqualTo("degraded");
         assertThat(reason("orders")).contains("Billing.charge").doesNotContain("No event is late");
     }
 
@@ -142,7 +141,7 @@ class SickConsumerStatusTest {
         sql.update("UPDATE outbox_waiting SET available_at = occurred_at, aggregateid = 'held'");
         assertThat(reason(BILLING))
                 .as("without a recent probe")
-                .contains("waits for its consumer to recover")
+                .contains("1 h behind. Check that the application runs")
                 .doesNotContain("is open", "overdue");
 
         waiting(BILLING, 3_600, "retry", "circuit-open", "Billing.charge: down");
@@ -176,16 +175,72 @@ class SickConsumerStatusTest {
     }
 
     @Test
-    void aLateParkedEventIsNamedByItsOwnId() throws SQLException {
+    void aLateParkedEventsRowNamesNoCopy() throws SQLException {
         pending(BILLING, 1, 600);
-        assertThat(reason(BILLING)).contains("The oldest pending event, order-4711, is");
 
-        sql.update("DELETE FROM outbox_event");
-        UUID copy = waiting(BILLING, 600, "running", "running", "Billing.charge has been running for 9 s.");
-        assertThat(reason(BILLING)).contains("order-4711").doesNotContain(copy.toString());
+        assertThat(reason(BILLING))
+                .isEqualTo(
+                        "10 min behind. Check that the application runs. If it does, raise outbox.consumer.orders.concurrency.");
+    }
 
-        sql.update("UPDATE outbox_waiting SET reason = 'retry', error_kind = 'Down', available_at = occurred_at");
-        assertThat(reason(BILLING)).contains("The waiting event order-4711 is");
+    @Test
+    void aBacklogOutranksOneRetryAndNamesTheBusiestConsumer() throws SQLException {
+        pending("orders", 4_616, 600);
+        waiting("orders", 5, "retry", "TransactionalException", "Billing.charge: rolled back");
+        waiting("orders", 600, "running", "running", "shop.Shipping.on has been running for 0 s.");
+        String advice = ". Raise outbox.consumer.orders.concurrency.";
+        assertThat(reason("orders"))
+                .as("by a node of release 8")
+                .isEqualTo("10 min behind: its consumers are not keeping up" + advice);
+
+        sql.update("UPDATE outbox_waiting SET error = error || ?", " The consumer 'billing' takes the most time.");
+        assertThat(reason("orders")).endsWith("'billing' takes the most time" + advice);
+    }
+
+    @Test
+    void theReportOfANodeThatHasDiedShowsNoHangingCall() throws SQLException {
+        waiting("orders", 600, "running", "running", "Billing.charge has been running for 162 s.");
+        sql.update("UPDATE outbox_waiting SET available_at = DATEADD(SECOND, -20, NOW())");
+
+        assertThat(reason("orders")).contains("Check that the application runs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, running, 0, calls-hang", "retry, ConnectException, 5, keeps-failing"})
+    void troubleThatBlocksNoAggregateIsNotOkButFailsNoScript(String reason, String kind, int attempts, String cause)
+            throws SQLException {
+        int exitCode = run("doctor").exitCode();
+        waiting(BILLING, 162, reason, kind, "Billing.charge has been running for 162 s.");
+        sql.update("UPDATE outbox_waiting SET attempts = ?", attempts);
+
+        assertThat(status(BILLING).getString("state")).isEqualTo("degraded");
+        assertThat(status(BILLING).getString("cause")).isEqualTo(cause);
+        assertThat(run("status").exitCode()).isZero();
+        Answer doctor = run("doctor");
+        assertThat(doctor.out()).containsPattern("advice +unread").doesNotContainPattern("(warning|error) +unread");
+        assertThat(doctor.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void aGapThatHasOpenedTheBreakerBlamesNoService() throws SQLException {
+        waiting(
+                BILLING,
+                9,
+                "retry",
+                "circuit-open",
+                "Billing.charge: org.eeoutbox.OutboxOrderException: Event 7, sequence 4, arrived before its predecessor, sequence 3 (consumer 'billing').");
+
+        assertThat(reason(BILLING)).startsWith("Sequence 3 of order").doesNotContain("service");
+        assertThat(run("status").err()).contains("For billing on orders: outboxctl repair ", "--dry-run");
+    }
+
+    @Test
+    void theSuggestedCommandShowsTheEvent() throws SQLException {
+        UUID id = waiting(BILLING, 0, "retry", "newer-format", "It has format 2.");
+
+        assertThat(reason(BILLING)).contains("Upgrade the nodes");
+        assertThat(run("status").err()).contains("outboxctl show " + id);
+        assertThat(run("show " + id).out()).contains("order-4711", "It has format 2.");
     }
 
     @Test
@@ -197,7 +252,7 @@ class SickConsumerStatusTest {
 
         assertThat(status(BILLING).getString("state")).isEqualTo("paused");
         assertThat(reason("orders"))
-                .contains("stay in the broker", "'billing' is paused")
+                .contains("Its consumer 'billing' needs attention")
                 .doesNotContain("No event is late");
         assertThat(run("doctor").out()).contains("The consumer 'billing' was paused", "outboxctl resume");
 

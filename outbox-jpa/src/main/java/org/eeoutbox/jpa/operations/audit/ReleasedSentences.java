@@ -28,6 +28,9 @@ public final class ReleasedSentences {
     private static final Pattern METHOD =
             Pattern.compile("(?:[\\w$]+\\.)*(?:\\w+\\$)*(\\p{Lu}\\w*)\\.\\p{Ll}[\\w$]*(?=: )");
 
+    private static final Pattern GAP =
+            Pattern.compile("(?s)OutboxOrderException: .*? arrived before its predecessor, sequence (\\d{1,19})");
+
     /** A consumer's method as an error names it, and the simple name of its class. */
     public record FailedMethod(String name, String className) {}
 
@@ -81,6 +84,12 @@ public final class ReleasedSentences {
     public static Optional<FailedMethod> failedMethod(String error) {
         Matcher method = METHOD.matcher(error);
         return method.lookingAt() ? Optional.of(new FailedMethod(method.group(), method.group(1))) : Optional.empty();
+    }
+
+    /** The sequence that an event waits for, if its error says that the inbox has rejected it for a gap. */
+    public static Optional<String> missingSequence(String error) {
+        Matcher gap = GAP.matcher(error);
+        return gap.find() ? Optional.of(gap.group(1)) : Optional.empty();
     }
 
     /** Whether an error begins with a consumer's name, as it does if no method was called. */

@@ -93,14 +93,6 @@ public record EventReader(Sql sql) {
                 + (withConsumer ? ", " + FAILED_CONSUMER + " AS failed_consumer" : "");
     }
 
-    /** The id by which operators know an unpublished row's event. A parked copy has another one of its own. */
-    public String knownId(EventInfo row) throws SQLException {
-        List<LinkedRow> copy = Copies.isCopy(row)
-                ? linked(StateTable.of(row.state()), Fragment.of("e.id = ?", row.id()), 1, /* withConsumer= */ false)
-                : List.of();
-        return copy.isEmpty() ? row.id().toString() : copy.get(0).listed().eventId();
-    }
-
     /** Finds an unpublished event. */
     public Optional<LocatedEvent> live(UUID id) throws SQLException {
         for (StateTable table : StateTable.LIVE) {

@@ -1,139 +1,119 @@
 package org.eeoutbox.jpa.operations.view;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
+import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventReader;
-import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a channel's events wait, judged by the first ones that have a due time.
+ * Why a channel's events wait, judged by the first ones that have a due time and are not late. An open circuit breaker leaves its
+ * events late, but each probe gives one a new due time.
  *
- * @param notes sentences that each begin with a space
- * @param degraded whether an event cannot be delivered although it uses no attempt
- * @param slowCall the sentence about the oldest event that is in a slow call, beginning with a space; empty if there is none
- * @param slowAge that event's age. Zero for an unordered one, which may have been delayed on purpose
+ * @param byKind the events of each error kind, with the oldest as the example
+ * @param failing the events that keep failing, with the one that has the most attempts
+ * @param calls the gravest report of a node that has reserved an event; null if none has
  */
-record ChannelWaits(String notes, boolean degraded, String slowCall, Duration slowAge) {
+record ChannelWaits(
+        Map<String, Events> byKind,
+        @Nullable Events failing,
+        @Nullable CallReport calls) {
 
-    static final ChannelWaits NONE = new ChannelWaits("", false, "", Duration.ZERO);
+    static final ChannelWaits NONE = new ChannelWaits(Map.of(), null, null);
 
-    /** Such a failure uses no attempt, so its event never reaches the quarantine. */
-    private static final String STORE_FAILURE = OutboxStoreException.class.getSimpleName();
+    private static final int MAX_REPORTS = 1_000;
+
+    /** A number of events, and one of them. */
+    record Events(long count, EventInfo example) {
+        EventInfo.Failure failure() {
+            return example.failure().orElseThrow();
+        }
+    }
 
     static ChannelWaits read(Sql sql, Instant now, String channel, int shards) throws SQLException {
-        Instant minuteAgo = now.minus(OverviewQuery.MAX_LAG);
-        String allShards =
-                IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        String due = " FROM outbox_waiting WHERE channel = ? AND shard IN ("
+                + IntStream.range(0, shards).mapToObj(Integer::toString).collect(Collectors.joining(","))
+                + ") AND available_at >= ?";
         Fragment rows = Fragment.of(
-                " FROM (SELECT id, error_kind, occurred_at FROM outbox_waiting WHERE channel = ? AND shard IN ("
-                        + allShards + ") AND available_at >= ?" + sql.syntax().limit(Scans.CAP) + ") w",
+                " FROM (SELECT id, error_kind, attempts, occurred_at" + due
+                        + sql.syntax().limit(Scans.CAP) + ") w WHERE error_kind IS NOT NULL",
                 channel,
-                minuteAgo);
-        Map<String, Long> kinds = new HashMap<>();
-        sql.list(
-                        row -> Map.entry(row.getString("error_kind"), row.getLong("total")),
-                        Fragment.of("SELECT error_kind, COUNT(*) AS total")
-                                .append(rows)
-                                .append(" WHERE error_kind IS NOT NULL GROUP BY error_kind"))
-                .forEach(count -> kinds.put(count.getKey(), count.getValue()));
-
-        EventReader events = new EventReader(sql);
-        // An open breaker leaves its rows overdue, but each probe gives one a new due time. Without any, it may have
-        // closed.
-        boolean open = kinds.containsKey(RequestedWaits.CIRCUIT_OPEN);
-        String notes = "";
-        EventInfo failing = kinds.containsKey(STORE_FAILURE) ? oldest(sql, rows, STORE_FAILURE) : null;
-        boolean stuck = false;
-        if (failing != null && failing.occurredAt().isBefore(minuteAgo)) {
-            stuck = true;
-            notes += " Event " + events.knownId(failing)
-                    + " is retried without limit, because the outbox's tables fail for it."
-                    + " Another session may hold its inbox key.";
+                now.minus(OverviewQuery.MAX_LAG));
+        Map<String, Events> byKind = new HashMap<>();
+        for (String kind : sql.list(
+                row -> row.getString(1),
+                Fragment.of("SELECT DISTINCT error_kind").append(rows))) {
+            events(sql, rows, Fragment.of(" AND error_kind = ?", kind), "occurred_at")
+                    .ifPresent(events -> byKind.put(kind, events));
         }
-        EventInfo running = kinds.containsKey(Failed.RUNNING) ? oldest(sql, rows, Failed.RUNNING) : null;
-        String slowCall = "";
-        Duration slowAge = Duration.ZERO;
-        if (running != null) {
-            slowCall = " Event " + events.knownId(running) + " is "
-                    + (running.occurredAt().isBefore(minuteAgo) ? "over a minute old, and " : "")
-                    + "reserved by a node."
-                    + running.failure().map(progress -> " " + progress.error()).orElse("");
-            slowAge = running.sequence().isPresent() ? Duration.between(running.occurredAt(), now) : Duration.ZERO;
+        if (byKind.isEmpty()) {
+            return NONE;
         }
+        Fragment repeated = Fragment.of(" AND attempts >= ?", RepeatedFailures.ATTEMPTS);
         return new ChannelWaits(
-                notes + cause(channel, kinds, slowCall) + counts(kinds),
-                open || stuck || kinds.containsKey(Failed.UNKNOWN_TYPE) || kinds.containsKey(Failed.WRONG_STORE),
-                slowCall,
-                slowAge);
+                byKind,
+                events(sql, rows, repeated, "attempts DESC").orElse(null),
+                byKind.containsKey(Failed.RUNNING) ? gravestReport(sql, Fragment.of(due, channel, now)) : null);
     }
 
-    /** A node's own report replaces any advice, since only the node knows whether the consumer can still be called. */
-    private static String cause(String channel, Map<String, Long> kinds, String slowCall) {
-        boolean open = kinds.containsKey(RequestedWaits.CIRCUIT_OPEN);
-        if (!slowCall.isEmpty()) {
-            return (open ? " Its circuit breaker is open." : "") + slowCall;
-        }
-        if (open) {
-            return " Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls, unless their errors blame the events.";
-        }
-        return Copies.isCopy(channel) ? commonestFailure(kinds) : "";
-    }
-
-    private static @Nullable EventInfo oldest(Sql sql, Fragment rows, String kind) throws SQLException {
-        Optional<UUID> id = sql.first(
-                row -> sql.uuid(row, "id"),
-                Fragment.of("SELECT id")
+    private static Optional<Events> events(Sql sql, Fragment rows, Fragment condition, String order)
+            throws SQLException {
+        Optional<Map.Entry<UUID, Long>> first = sql.first(
+                row -> Map.entry(sql.uuid(row, "id"), row.getLong("total")),
+                Fragment.of("SELECT id, COUNT(*) OVER () AS total")
                         .append(rows)
-                        .append(
-                                " WHERE error_kind = ? ORDER BY occurred_at"
-                                        + sql.syntax().limit(1),
-                                kind));
-        if (id.isEmpty()) {
-            return null;
+                        .append(condition)
+                        .append(" ORDER BY " + order + sql.syntax().limit(1)));
+        if (first.isEmpty()) {
+            return Optional.empty();
         }
-        // The call may have ended since, and the row would then have its error.
+        // The event may have been retried since, so the condition is checked again.
         return new EventReader(sql)
-                .first(StateTable.WAITING, Fragment.of("e.id = ? AND e.error_kind = ?", id.get(), kind), "")
-                .map(LocatedEvent::info)
+                .first(
+                        StateTable.WAITING,
+                        Fragment.of("e.id = ?", first.get().getKey()).append(condition),
+                        "")
+                .map(row -> new Events(first.get().getValue(), row.info()));
+    }
+
+    /** A reservation that has become due was left by a node that has died, so its report no longer holds. */
+    private static @Nullable CallReport gravestReport(Sql sql, Fragment notYetDue) throws SQLException {
+        Fragment query = Fragment.of("SELECT error")
+                .append(notYetDue)
+                .append(
+                        " AND error_kind = ? AND error IS NOT NULL"
+                                + sql.syntax().limit(MAX_REPORTS),
+                        Failed.RUNNING);
+        return sql.list(row -> CallReport.parse(row.getString(1)), query).stream()
+                .max(Comparator.comparing((CallReport report) -> report.stopped() != null)
+                        .thenComparing(CallReport::elapsed))
                 .orElse(null);
     }
 
-    /** A failure's kind is the name of an exception's class, while the outbox's own kinds are in lower case. */
-    private static String commonestFailure(Map<String, Long> kinds) {
-        return kinds.entrySet().stream()
-                .filter(kind -> kind.getKey().chars().anyMatch(Character::isUpperCase))
-                .max(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .map(kind -> count("Events to be retried after " + kind.getKey(), kind.getValue()))
-                .orElse("");
+    /** The events with the commonest exception. The outbox's own error kinds are in lower case. */
+    @Nullable
+    Events commonestFailure() {
+        return byKind.values().stream()
+                .filter(events -> isException(events.failure().kind()))
+                .max(Comparator.comparing(Events::count))
+                .orElse(byKind.get(ChannelFacts.FIRST_CALL_FAILED));
     }
 
-    private static String counts(Map<String, Long> kinds) {
-        return count("Events in slow calls, or next for one", kinds.get(Failed.RUNNING))
-                + count(
-                        "Events waiting at their consumer's request or for an unavailable tenant",
-                        kinds.get(Failed.RETRY_AFTER))
-                + count("Events waiting for a deployment that knows their type", kinds.get(Failed.UNKNOWN_TYPE))
-                + count("Events whose tenant has another store, or no known one", kinds.get(Failed.WRONG_STORE));
-    }
-
-    private static String count(String label, @Nullable Long count) {
-        return count == null ? "" : " " + label + ": " + count + ".";
+    static boolean isException(String kind) {
+        return kind.chars().anyMatch(Character::isUpperCase);
     }
 }

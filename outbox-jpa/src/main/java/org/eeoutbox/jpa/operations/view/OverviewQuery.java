@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.operations.view;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,12 +13,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.EventReader;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.operations.view.ChannelFacts.Counts;
+import org.eeoutbox.jpa.operations.view.ChannelFacts.Pause;
+import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
@@ -30,8 +34,6 @@ import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
-import org.eeoutbox.operations.Overview;
-import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,13 +56,8 @@ public record OverviewQuery(
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}
 
-    private record Verdict(State state, String reason, ChannelWaits waits) {
-        Verdict(State state, String reason) {
-            this(state, reason, ChannelWaits.NONE);
-        }
-    }
-
-    public Overview read() throws SQLException {
+    /** See {@link DiagnosedOverview.Source#diagnose}. */
+    public DiagnosedOverview read(Map<String, String> busiest) throws SQLException {
         Map<String, Registration> registered = new HashMap<>();
         sql.forEach(
                 row -> registered.put(
@@ -82,16 +79,47 @@ public record OverviewQuery(
                 names.addAll(row.stoppedChannels());
             }
         }
-        Map<String, ChannelReading> readings = new TreeMap<>();
+        Map<String, ChannelFacts> facts = new TreeMap<>();
         for (String name : names) {
-            readings.put(name, read(name, registered.get(name)));
+            facts.put(name, read(name, registered.get(name)));
         }
-        ChannelRelations relations = new ChannelRelations(readings, consumers);
-        return new Overview(
-                now, readings.values().stream().map(relations::complete).toList());
+        return new DiagnosedOverview(
+                now,
+                facts.values().stream()
+                        .map(own -> row(new Diagnosis(own, facts, consumers), busiest.get(own.name())))
+                        .toList());
     }
 
-    private ChannelReading read(String channel, @Nullable Registration registration) throws SQLException {
+    private static DiagnosedOverview.Row row(Diagnosis diagnosis, @Nullable String busiest) {
+        ChannelFacts own = diagnosis.own();
+        Counts counts = own.counts();
+        Cause cause = diagnosis.cause();
+        DiagnosisText text = new DiagnosisText(diagnosis, cause, busiest);
+        Events events = diagnosis.events(cause);
+        Events failing = own.waits().failing();
+        return new DiagnosedOverview.Row(
+                new ChannelStatus(
+                        own.name(),
+                        diagnosis.state(),
+                        text.reason(),
+                        counts.pending(),
+                        counts.waiting(),
+                        counts.quarantined(),
+                        counts.blocked(),
+                        Optional.ofNullable(own.oldest()),
+                        own.lag()),
+                cause.code(),
+                events == null ? null : events.example().id(),
+                text.command(),
+                failing == null
+                        ? null
+                        : new Failing(
+                                failing.count(),
+                                failing.example().id(),
+                                failing.failure().attempts()));
+    }
+
+    private ChannelFacts read(String channel, @Nullable Registration registration) throws SQLException {
         String byAggregate = " WHERE channel = ? ORDER BY aggregatetype, aggregateid, position";
         Count pending = Scans.count(sql, "outbox_event WHERE channel = ? ORDER BY shard, position", channel);
         Count waiting = Scans.count(sql, "outbox_waiting" + byAggregate, channel);
@@ -103,24 +131,30 @@ public record OverviewQuery(
         Duration lag = oldest.map(event -> Duration.between(readySince(event), now))
                 .filter(age -> !age.isNegative())
                 .orElse(Duration.ZERO);
-        Optional<String> lateness =
-                lag.compareTo(MAX_LAG) > 0 ? Optional.of(lateness(oldest.orElseThrow(), lag)) : Optional.empty();
-        boolean empty = pending.value() + waiting.value() + quarantined.value() == 0;
-        Verdict verdict = registration == null
-                ? unregistered(channel, empty)
-                : verdict(channel, registration, lateness, quarantined, blocked);
-        return new ChannelReading(
-                new ChannelStatus(
-                        channel,
-                        verdict.state(),
-                        verdict.reason(),
-                        pending,
-                        waiting,
-                        quarantined,
-                        blocked,
-                        oldest,
-                        lag),
-                verdict.waits());
+        Pause pause = pause(channel, registration == null ? null : registration.pausedSince());
+        State unclaimed = null;
+        ChannelWaits waits = ChannelWaits.NONE;
+        if (registration == null) {
+            boolean empty = pending.value() + waiting.value() + quarantined.value() == 0;
+            unclaimed = pause != null && empty ? State.PAUSED : State.UNSERVED;
+        } else if (pause != null) {
+            unclaimed = State.PAUSED;
+        } else if (registration.external()) {
+            unclaimed = State.EXTERNAL;
+        } else {
+            waits = ChannelWaits.read(sql, now, channel, registration.shards());
+        }
+        Counts counts = new Counts(pending, waiting, quarantined, blocked);
+        Events quarantine = quarantined.value() == 0 ? null : quarantine(channel, quarantined);
+        return new ChannelFacts(channel, now, unclaimed, pause, counts, oldest.orElse(null), lag, waits, quarantine);
+    }
+
+    private @Nullable Events quarantine(String channel, Count count) throws SQLException {
+        String order = "e.channel, e.aggregatetype, e.aggregateid, e.position";
+        return new EventReader(sql)
+                .first(StateTable.QUARANTINED, Fragment.of("e.channel = ?", channel), order)
+                .map(row -> new Events(count.value(), row.info()))
+                .orElse(null);
     }
 
     private static Instant readySince(EventInfo event) {
@@ -136,68 +170,19 @@ public record OverviewQuery(
         return RequestedWaits.includes(waiting.reason());
     }
 
-    private String lateness(EventInfo oldest, Duration lag) throws SQLException {
-        String seconds = lag.toSeconds() + " s";
-        return switch (oldest.waiting().map(EventInfo.Waiting::reason).orElse("")) {
-            case Failed.RETRY_AFTER ->
-                "An event that waits at its consumer's request, or for its tenant, is " + seconds + " old.";
-            case RequestedWaits.CIRCUIT_OPEN ->
-                "An event that waits for its consumer to recover is " + seconds + " old.";
-            case "" ->
-                "The oldest pending event, " + new EventReader(sql).knownId(oldest) + ", is " + seconds + " old.";
-            default -> "The waiting event " + new EventReader(sql).knownId(oldest) + " is " + seconds + " overdue.";
-        };
-    }
-
-    private Verdict unregistered(String channel, boolean empty) {
-        ConsumerPause pause = stopped.get(channel);
-        return pause != null && empty
-                ? paused(pause)
-                : new Verdict(State.UNSERVED, "No relay has registered this channel.");
-    }
-
-    private Verdict verdict(
-            String channel, Registration registration, Optional<String> lateness, Count quarantined, Count blocked)
-            throws SQLException {
-        if (registration.pausedSince() != null) {
-            return new Verdict(State.PAUSED, pause(channel, registration.pausedSince()));
+    /** The channel's own pause, or else that of a consumer for which it waits. Refused pauses have a detail in the audit log. */
+    private @Nullable Pause pause(String channel, @Nullable Instant since) throws SQLException {
+        if (since == null) {
+            ConsumerPause pause = stopped.get(channel);
+            return pause == null ? null : new Pause(pause.consumer(), pause.since(), pause.actor(), pause.reason());
         }
-        ConsumerPause pause = stopped.get(channel);
-        if (pause != null) {
-            return paused(pause);
-        }
-        if (registration.external()) {
-            return new Verdict(State.EXTERNAL, "An external reader publishes this channel.");
-        }
-        ChannelWaits waits = ChannelWaits.read(sql, now, channel, registration.shards());
-        if (lateness.isPresent()) {
-            return new Verdict(State.LAGGING, lateness.get(), waits);
-        }
-        return quarantined.value() + blocked.value() > 0 || waits.degraded()
-                ? new Verdict(
-                        State.DEGRADED,
-                        "Quarantined events: " + quarantined + ". Blocked aggregates: " + blocked + ".",
-                        waits)
-                : new Verdict(State.OK, "", waits);
-    }
-
-    private static Verdict paused(ConsumerPause pause) {
-        return new Verdict(
-                State.PAUSED,
-                "The consumer '" + pause.consumer() + "' was paused at "
-                        + pause.since().truncatedTo(ChronoUnit.SECONDS) + " by " + pause.actor() + ": "
-                        + pause.reason());
-    }
-
-    /** The audit entry may have expired. Refused pauses have a detail. */
-    private String pause(String channel, Instant since) throws SQLException {
-        Optional<String> cause = sql.first(
-                row -> " by " + row.getString("actor") + ": " + row.getString("reason"),
+        Optional<Pause> audited = sql.first(
+                row -> new Pause(null, since, row.getString("actor"), row.getString("reason")),
                 "SELECT actor, reason FROM outbox_audit WHERE at >= ? AND channel = ? AND action = 'pause'"
                         + " AND detail IS NULL ORDER BY at" + sql.syntax().limit(1),
                 since,
                 channel);
-        return "Paused at " + since.truncatedTo(ChronoUnit.SECONDS) + cause.orElse(".");
+        return audited.orElse(new Pause(null, since, null, null));
     }
 
     private Optional<EventInfo> oldest(String channel) throws SQLException {

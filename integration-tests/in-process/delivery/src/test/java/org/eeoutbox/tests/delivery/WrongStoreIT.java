@@ -19,8 +19,10 @@ import java.util.List;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.operations.OperatedStore;
+import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.testing.internal.TenantDatabase;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
@@ -122,12 +124,17 @@ class WrongStoreIT {
         await(original, EFFECTS, "acme-2:rocket");
         await(original, KEPT, "acme-1/42");
         await(next, KEPT, "acme-2/42");
+        OutboxInspection inspection =
+                OperatedStore.database(list("acme", original)).inspectAs("test");
+        assertThat(inspection.overview().channels())
+                .anyMatch(row -> row.reason().contains("erase the tenant here"));
 
         Erasure erasure = OperatedStore.database(list("acme", original))
                 .as("test")
                 .eraseTenant("acme-1", Intent.because("moved"));
 
         assertThat(erasure.done()).as(erasure.explanation()).isTrue();
+        assertThat(inspection.overview().channels()).allMatch(row -> row.state() == ChannelStatus.State.OK);
         assertThat(original.strings("SELECT aggregateid FROM outbox_aggregate")).containsExactly("acme-2/42");
         assertThat(next.strings("SELECT aggregateid FROM outbox_aggregate")).contains("acme-1/42");
     }

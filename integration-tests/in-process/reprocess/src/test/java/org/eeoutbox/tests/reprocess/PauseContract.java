@@ -385,7 +385,7 @@ abstract class PauseContract extends Deployed {
         assertThat(status("orders").state()).isEqualTo(ChannelStatus.State.PAUSED);
         assertThat(status("orders").reason())
                 .startsWith("The consumer 'billing'")
-                .contains("OPS-19. A deployment");
+                .endsWith("OPS-19");
 
         assertThat(resume("crm")).contains("only if another one still has it").doesNotContain("that it has missed");
     }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.UUID;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.jspecify.annotations.NullMarked;
@@ -38,7 +41,7 @@ class SilentConnectionIT extends Deployed {
         commit(new Placed("held", 1));
         UUID id = find(EventState.PENDING, "orders").get(0).id();
         database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '150' SECOND");
-        assertThat(status().reason()).contains(id.toString());
+        assertThat(status().oldest().map(EventInfo::id)).contains(id);
 
         try (Connection silent = server.dataSource().getConnection()) {
             silent.setAutoCommit(false);
@@ -50,7 +53,8 @@ class SilentConnectionIT extends Deployed {
             eventually(() -> {
                 commit(new Placed(UUID.randomUUID().toString(), 2));
                 return status().state() == ChannelStatus.State.DEGRADED
-                        && status().reason().contains(id.toString());
+                        && row().cause().equals("tables-fail")
+                        && id.equals(row().event());
             });
             assertThat(database.strings("SELECT pid FROM pg_stat_activity WHERE wait_event = 'transactionid'"
                             + " AND query LIKE '%outbox_inbox%'"))
@@ -62,10 +66,16 @@ class SilentConnectionIT extends Deployed {
     }
 
     private ChannelStatus status() {
-        return new OperationsDatabase(database.operator, database.schema)
-                .inspectAs("olga").overview().channels().stream()
-                        .filter(channel -> channel.name().equals("orders"))
-                        .findFirst()
-                        .orElseThrow();
+        return row().status();
+    }
+
+    private DiagnosedOverview.Row row() {
+        return DiagnosedOverview.read(
+                        new OperationsDatabase(database.operator, database.schema).inspectAs("olga"), Map.of())
+                .rows()
+                .stream()
+                .filter(row -> row.status().name().equals("orders"))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,0 +1,514 @@
+package org.eeoutbox.tests.reprocess;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.EventMetadata;
+import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.operations.DiagnosedOverview.Row;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.operations.view.Cause;
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.simulation.host.Application;
+import org.eeoutbox.simulation.host.Link;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Brings about each cause of the status on a running node, and follows the row's advice until every row is healthy. */
+@NullMarked
+class StatusAdviceIT extends Releases {
+
+    private static final String ORDERS = "orders";
+    private static final String BILLING = "orders@billing";
+
+    private final Postgres postgres = Postgres.builder().fsync(false).start();
+    private final AtomicInteger calls = new AtomicInteger();
+    private CompletableFuture<Void> service;
+    private Release release;
+    private Connection otherSession;
+    private Row shown;
+    private @Nullable Release subscriber;
+
+    List<Arguments> incidents() {
+        return List.of(
+                incident(Cause.UNSERVED, ORDERS, this::fireWithoutAChannel, "Start an application", this::start),
+                incident(Cause.PAUSED, ORDERS, this::pause, "by olga: OPS-19", this::resume),
+                incident(
+                        Cause.CALLS_HANG,
+                        BILLING,
+                        () -> hang(3, 162),
+                        "Billing.placed has been running for [\\d.]+ min. Restore",
+                        this::restoreService),
+                incident(
+                        Cause.CALLS_HANG,
+                        BILLING,
+                        () -> hang(96, 47),
+                        "Billing.placed has been running",
+                        this::restoreService),
+                incident(
+                        Cause.CALLS_HANG,
+                        BILLING,
+                        () -> hang(1, 47),
+                        "Billing.placed has been running",
+                        this::restoreService),
+                incident(
+                        Cause.CALLS_HANG,
+                        ORDERS,
+                        () -> hangWithoutParking("5s"),
+                        "Billing.placed has been running",
+                        this::restoreService),
+                incident(
+                        Cause.TABLES_FAIL,
+                        ORDERS,
+                        this::holdInboxKey,
+                        "holds an inbox key, and end it",
+                        () -> otherSession.close()),
+                incident(
+                        Cause.ORDER_GAP,
+                        BILLING,
+                        () -> loseEvents(1),
+                        "Sequence 2 of order 0 is missing.* repair .*header\\.",
+                        this::repair),
+                incident(
+                        Cause.ORDER_GAP,
+                        BILLING,
+                        this::quarantineAfterGap,
+                        "repair .*, and republish it",
+                        this::repairAndRepublish),
+                incident(
+                        Cause.ORDER_GAP,
+                        BILLING,
+                        this::openBreakerByGaps,
+                        "Sequence 2 of order \\d is missing",
+                        this::repairEach),
+                incident(
+                        Cause.CIRCUIT_OPEN,
+                        BILLING,
+                        () -> fail(8, new IllegalStateException()),
+                        "Restore the service",
+                        this::restoreService),
+                incident(
+                        Cause.BACKLOG,
+                        ORDERS,
+                        this::overload,
+                        "min behind: .*'billing' takes the most time. Raise outbox.consumer.orders.concurrency",
+                        this::raiseConcurrency),
+                incident(
+                        Cause.BACKLOG,
+                        ORDERS,
+                        () -> leaveOldEvents(1),
+                        "min behind. Check that the application runs",
+                        this::start),
+                incident(
+                        Cause.KEEPS_FAILING,
+                        BILLING,
+                        () -> fail(1, new IllegalStateException()),
+                        "1 event keeps failing with IllegalStateException.* Fix the cause",
+                        this::restoreService),
+                incident(
+                        Cause.UNKNOWN_TYPE,
+                        ORDERS,
+                        this::fireUnknownType,
+                        "'parcel.sent'. Deploy its consumer",
+                        () -> deploy(Sent.class, ParcelMailer.class)),
+                incident(
+                        Cause.REQUESTED_WAIT,
+                        BILLING,
+                        () -> fail(1, new RetryAfterException("busy", Duration.ofMinutes(30))),
+                        "retry now",
+                        this::restoreAndRetry),
+                incident(
+                        Cause.QUARANTINED,
+                        BILLING,
+                        this::quarantine,
+                        "Fix the cause and republish it",
+                        this::restoreAndRepublish),
+                incident(
+                        Cause.NOT_ROLLED_OUT,
+                        ORDERS,
+                        this::fireBeforeRollout,
+                        "Raise outbox.channel.orders.rollout",
+                        () -> restartWith("outbox.channel.orders.rollout", "100")),
+                incident(
+                        Cause.RETRYING,
+                        BILLING,
+                        this::failWithLongDelay,
+                        "1 event will be retried after IllegalStateException",
+                        this::restoreAndRetry),
+                incident(Cause.SEE_CHANNEL, BILLING, this::pause, "Its channel 'orders' is paused", this::resume),
+                incident(
+                        Cause.SLOW_CALL,
+                        ORDERS,
+                        () -> hangWithoutParking("10min"),
+                        "Billing.placed has been running for [\\d.]+ min",
+                        this::restoreService),
+                incident(
+                        Cause.SEE_CONSUMER,
+                        ORDERS,
+                        this::quarantine,
+                        "Its consumer 'billing'",
+                        this::restoreAndRepublish),
+                // Last, since its calls never give their connections back.
+                incident(
+                        Cause.CONSUMER_STOPPED,
+                        BILLING,
+                        this::hangOnAllThreads,
+                        "Restart the node",
+                        this::restartAfterHanging));
+    }
+
+    private static Arguments incident(Cause cause, String row, Executable trouble, String advice, Executable step) {
+        return arguments(cause, row, trouble, advice, step);
+    }
+
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("incidents")
+    void theAdvisedStepClearsTheCause(Cause cause, String name, Executable trouble, String advice, Executable step)
+            throws Throwable {
+        trouble.execute();
+        eventually().untilAsserted(() -> {
+            shown = row(name);
+            assertThat(shown.cause()).as("%s", shown).isEqualTo(cause.code());
+            assertThat(shown.status().reason()).containsPattern(advice);
+        });
+        assertThat(shown.status().reason().split(" ", -1)).hasSizeLessThanOrEqualTo(27);
+        assertThat(shown.status().state() == State.OK)
+                .isEqualTo(EnumSet.of(Cause.SEE_CHANNEL, Cause.SLOW_CALL, Cause.SEE_CONSUMER)
+                        .contains(cause));
+
+        step.execute();
+
+        eventually()
+                .untilAsserted(() -> assertThat(
+                                DiagnosedOverview.read(inspection, Map.of()).rows())
+                        .allMatch(row -> row.cause().equals(Cause.NONE.code())
+                                && row.status().pending().value()
+                                                + row.status().waiting().value()
+                                        == 0));
+        assertThat(effects(cause == Cause.UNKNOWN_TYPE ? "mailer" : "billing"))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+
+    /** WrongStoreIT follows the advice for a wrong store. No release writes a newer format yet, and the other three advise nothing. */
+    @Test
+    void theTableHasEveryCause() {
+        Set<Cause> covered =
+                EnumSet.of(Cause.WRONG_STORE, Cause.NEWER_FORMAT, Cause.EXTERNAL, Cause.PAUSE_BYPASSED, Cause.NONE);
+        incidents().forEach(incident -> covered.add((Cause) incident.get()[0]));
+
+        assertThat(covered).containsExactly(Cause.values());
+    }
+
+    @Override
+    DatabaseServer startServer() {
+        return postgres;
+    }
+
+    @BeforeEach
+    void configure() throws SQLException {
+        for (String table : List.of("quarantine", "blocked", "audit", "node", "call")) {
+            database.execute("DELETE FROM outbox_" + table);
+        }
+        service = new CompletableFuture<>();
+        otherSession = postgres.dataSource().getConnection();
+        settings.put("outbox.defaults", "2");
+        settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
+        settings.put("outbox.attempts.max", "1000");
+        settings.put("outbox.attempts.min-delay", "20ms");
+        settings.put("outbox.attempts.max-delay", "300ms");
+    }
+
+    @AfterEach
+    void endTheIncident() throws SQLException {
+        restoreService();
+        otherSession.close();
+        setLockTimeout("0");
+        if (subscriber != null) {
+            stop(subscriber);
+            subscriber = null;
+        }
+    }
+
+    private void start() {
+        release = deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class, Shop.Shipping.class);
+        eventually()
+                .untilAsserted(() -> assertThat(inspection.consumersByChannel()).containsKey(ORDERS));
+    }
+
+    private void restartWith(String key, String value) {
+        stop(release);
+        settings.put(key, value);
+        start();
+    }
+
+    /** Fires one event for each order. The quantities tell their effects apart. */
+    private void fire(int orders, int firstQuantity) {
+        release.fire(IntStream.range(0, orders)
+                .mapToObj(n -> new Shop.Placed(Integer.toString(n), firstQuantity + n))
+                .toList());
+    }
+
+    private void pause() {
+        start();
+        operations().pause(ORDERS, Deployed.WHY);
+        fire(1, 0);
+    }
+
+    private void resume() {
+        operations().resume(ORDERS, Deployed.WHY);
+    }
+
+    private void leaveOldEvents(int orders) throws SQLException {
+        start();
+        operations().pause(ORDERS, Deployed.WHY);
+        fire(orders, 0);
+        stop(release);
+        resume();
+        database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '203' SECOND");
+    }
+
+    private void fireWithoutAChannel() throws SQLException {
+        leaveOldEvents(1);
+        database.execute("DELETE FROM outbox_shard");
+        database.execute("DELETE FROM outbox_channel");
+    }
+
+    private void overload() throws SQLException {
+        leaveOldEvents(100);
+        Shop.billing = event -> LockSupport.parkNanos(Duration.ofMillis(1_500).toNanos());
+        start();
+    }
+
+    /** The service answers only once four calls have reached it, which the default of two threads cannot do. */
+    private void raiseConcurrency() {
+        stop(release);
+        calls.set(0);
+        Shop.billing = event -> {
+            if (calls.incrementAndGet() == 4) {
+                service.complete(null);
+            }
+            service.join();
+        };
+        settings.put("outbox.consumer.orders.slow-after", "4min");
+        settings.put("outbox.consumer.orders.concurrency", "4");
+        start();
+    }
+
+    private void hang(int orders, int seconds) {
+        settings.put("outbox.consumer.orders.timeout", "1d");
+        calls.set(0);
+        Shop.billing = event -> {
+            calls.incrementAndGet();
+            service.join();
+        };
+        start();
+        fire(orders, 0);
+        eventually().until(() -> calls.get() > 0);
+        release.node().advance(Duration.ofSeconds(seconds));
+    }
+
+    private void hangWithoutParking(String slowAfter) {
+        settings.remove("outbox.defaults");
+        settings.put("outbox.consumer.orders.slow-after", slowAfter);
+        hang(1, 162);
+    }
+
+    private void hangOnAllThreads() {
+        settings.put("outbox.consumer.orders.concurrency", "1");
+        settings.put("outbox.consumer.orders.spare-threads", "1");
+        hang(8, 30);
+        eventually().until(() -> {
+            release.node().advance(Duration.ofSeconds(30));
+            return row(BILLING).cause().equals(Cause.CONSUMER_STOPPED.code());
+        });
+    }
+
+    /** The node shares this JVM, so its calls and sessions have to be ended as the end of its process would. */
+    private void restartAfterHanging() throws SQLException {
+        stop(release);
+        Sql.verbatim(otherSession)
+                .execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction'");
+        service.cancel(true);
+        restoreService();
+        database.execute("UPDATE outbox_waiting SET available_at = now() WHERE reason = 'running'");
+        start();
+    }
+
+    private void restoreService() {
+        Shop.billing = event -> {};
+        service.complete(null);
+    }
+
+    private void holdInboxKey() throws SQLException {
+        settings.remove("outbox.defaults");
+        leaveOldEvents(1);
+        otherSession.setAutoCommit(false);
+        Sql.verbatim(otherSession)
+                .update("INSERT INTO outbox_inbox (consumer, event_id) SELECT 'billing', id FROM outbox_event");
+        setLockTimeout("300ms");
+        start();
+        // The relay stores the failure once it sees that other events succeed.
+        AtomicInteger quantity = new AtomicInteger();
+        eventually().until(() -> {
+            release.fire(List.of(new Shop.Placed(UUID.randomUUID().toString(), quantity.incrementAndGet())));
+            return row(ORDERS).status().state() == State.DEGRADED;
+        });
+    }
+
+    private void setLockTimeout(String timeout) throws SQLException {
+        try (Connection connection = postgres.dataSource().getConnection()) {
+            Sql.verbatim(connection).execute("ALTER SYSTEM SET lock_timeout = '" + timeout + "'");
+            Sql.verbatim(connection).execute("SELECT pg_reload_conf()");
+        }
+    }
+
+    /** A broker delivers sequences 1 and 3 of each order, as after its producer has discarded sequence 2. */
+    private void loseEvents(int orders) {
+        settings.put("outbox.inbox.billing.order", "reject");
+        settings.put("mp.messaging.incoming.orders.connector", "smallrye-kafka");
+        settings.put("mp.messaging.incoming.orders.group.id", "shop");
+        Application application = new Application(database.nodes, Map.copyOf(settings), Shop.BEANS);
+        Node node = new Node(application, database.nodes.source(), /* subscribes= */ true, new Link());
+        subscriber = new Release(application, node);
+        node.startHeartbeats();
+        for (int sequence : List.of(1, 3)) {
+            for (int order = 0; order < orders; order++) {
+                assertThat(node.receive(message(order, sequence))).succeedsWithin(Duration.ofMinutes(1));
+            }
+        }
+    }
+
+    private static Envelope message(int order, int sequence) {
+        Map<String, String> attributes = Map.of(
+                "id", UUID.randomUUID().toString(),
+                "source", "/other",
+                "type", "order.placed",
+                "aggregatetype", "order",
+                "subject", Integer.toString(order),
+                "sequence", Integer.toString(sequence),
+                "previoussequence", Integer.toString(sequence - 1));
+        String payload = "{\"order\":\"" + order + "\",\"quantity\":" + sequence + order + "}";
+        return new Envelope(EventMetadata.of(attributes, Map.of()), payload.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void quarantineAfterGap() {
+        settings.put("outbox.attempts.max", "1");
+        settings.put("outbox.consumer.orders.circuit-breaker", "false");
+        loseEvents(1);
+    }
+
+    private void openBreakerByGaps() {
+        loseEvents(6);
+        eventually()
+                .until(() -> !database.strings("SELECT id FROM outbox_waiting WHERE error_kind = 'circuit-open'")
+                        .isEmpty());
+    }
+
+    private void repair() throws Exception {
+        paste(requireNonNull(shown.command()).replace("--dry-run", "--yes"));
+    }
+
+    private void repairEach() throws Exception {
+        for (String id : database.strings("SELECT id FROM outbox_waiting UNION SELECT id FROM outbox_event")) {
+            paste(requireNonNull(shown.command())
+                    .replace(String.valueOf(shown.event()), id)
+                    .replace("--dry-run", "--yes"));
+        }
+    }
+
+    private void repairAndRepublish() throws Exception {
+        paste(requireNonNull(shown.command()));
+        repair();
+        operations().republish(requireNonNull(shown.event()), Deployed.WHY);
+    }
+
+    private void fail(int orders, RuntimeException failure) {
+        Shop.billing = event -> {
+            throw failure;
+        };
+        start();
+        fire(orders, 0);
+    }
+
+    private void failWithLongDelay() {
+        settings.put("outbox.attempts.min-delay", "1h");
+        settings.put("outbox.attempts.max-delay", "1h");
+        fail(1, new IllegalStateException());
+    }
+
+    private void quarantine() {
+        fail(1, new PermanentFailureException("no such product"));
+    }
+
+    private void restoreAndRetry() throws Exception {
+        restoreService();
+        paste("outboxctl retry --consumer billing --reason OPS-17");
+    }
+
+    /** The command is the runbook's. */
+    private void restoreAndRepublish() throws Exception {
+        restoreService();
+        paste("outboxctl republish --channel orders --include-parked --reason OPS-17 --yes");
+    }
+
+    private void fireUnknownType() {
+        settings.put("outbox.consumer.orders.unknown-types", "keep");
+        release = deploy(Placed.class, Sent.class, Billing.class);
+        release.fire(List.of(new Sent("1")));
+        eventually()
+                .until(() -> !database.strings("SELECT id FROM outbox_waiting").isEmpty());
+        stop(release);
+    }
+
+    private void fireBeforeRollout() {
+        settings.put("outbox.channel.orders.rollout", "0");
+        start();
+        fire(1, 0);
+    }
+
+    private Row row(String name) {
+        return DiagnosedOverview.read(inspection, Map.of()).rows().stream()
+                .filter(row -> row.status().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No row for " + name));
+    }
+
+    private OutboxOperations operations() {
+        return new OperationsDatabase(database.operator, database.schema).as("olga");
+    }
+
+    private static ConditionFactory eventually() {
+        return await().atMost(Duration.ofMinutes(1));
+    }
+}

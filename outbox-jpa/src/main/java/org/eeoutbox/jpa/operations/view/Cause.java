@@ -1,0 +1,34 @@
+package org.eeoutbox.jpa.operations.view;
+
+import java.util.Locale;
+
+/** Why a row of the overview is as it is. The first cause that applies is the row's {@link Diagnosis}. */
+public enum Cause {
+    UNSERVED,
+    PAUSED,
+    EXTERNAL,
+    CONSUMER_STOPPED,
+    CALLS_HANG,
+    TABLES_FAIL,
+    ORDER_GAP,
+    CIRCUIT_OPEN,
+    BACKLOG,
+    KEEPS_FAILING,
+    UNKNOWN_TYPE,
+    WRONG_STORE,
+    NEWER_FORMAT,
+    REQUESTED_WAIT,
+    QUARANTINED,
+    NOT_ROLLED_OUT,
+    RETRYING,
+    SEE_CHANNEL,
+    SLOW_CALL,
+    PAUSE_BYPASSED,
+    SEE_CONSUMER,
+    NONE;
+
+    /** The name in JSON, which users' scripts read. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

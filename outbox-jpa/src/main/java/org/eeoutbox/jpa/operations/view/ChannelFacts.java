@@ -1,0 +1,109 @@
+package org.eeoutbox.jpa.operations.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.CallReport;
+import org.eeoutbox.jpa.operations.tables.Copies;
+import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
+import org.eeoutbox.jpa.store.backlog.RequestedWaits;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.spi.OutboxStore.Failed;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one channel's own rows show.
+ *
+ * @param unclaimed the state if no relay claims the channel: unserved, paused or external
+ * @param oldest the event that has been ready for longest, which is {@code lag}
+ */
+record ChannelFacts(
+        String name,
+        Instant now,
+        @Nullable State unclaimed,
+        @Nullable Pause pause,
+        Counts counts,
+        @Nullable EventInfo oldest,
+        Duration lag,
+        ChannelWaits waits,
+        @Nullable Events quarantine) {
+
+    static final String FIRST_CALL_FAILED = "first-call-failed";
+
+    /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
+    private static final Duration NOTICEABLE = Duration.ofSeconds(10);
+
+    record Counts(Count pending, Count waiting, Count quarantined, Count blocked) {}
+
+    /** A pause of the channel, or of a consumer. The actor and the reason are null if their audit entry has expired. */
+    record Pause(
+            @Nullable String consumer,
+            Instant since,
+            @Nullable String actor,
+            @Nullable String reason) {}
+
+    State state() {
+        if (unclaimed != null) {
+            return unclaimed;
+        }
+        if (lag.compareTo(OverviewQuery.MAX_LAG) > 0) {
+            return State.LAGGING;
+        }
+        boolean degraded = counts.quarantined().value() + counts.blocked().value() > 0
+                || calls().hangs()
+                || calls().stopped() != null
+                || waits.failing() != null
+                || failedByTables() != null
+                || waiting(RequestedWaits.CIRCUIT_OPEN) != null
+                || waiting(Failed.UNKNOWN_TYPE) != null
+                || waiting(Failed.WRONG_STORE) != null;
+        return degraded ? State.DEGRADED : State.OK;
+    }
+
+    @Nullable
+    Events waiting(String errorKind) {
+        return waits.byKind().get(errorKind);
+    }
+
+    CallReport calls() {
+        CallReport calls = waits.calls();
+        return calls == null ? CallReport.NONE : calls;
+    }
+
+    /** Such a failure uses no attempt, so its event never reaches the quarantine. */
+    @Nullable
+    Events failedByTables() {
+        Events events = waiting(OutboxStoreException.class.getSimpleName());
+        return events != null && events.example().occurredAt().isBefore(now.minus(OverviewQuery.MAX_LAG))
+                ? events
+                : null;
+    }
+
+    /** The age of the oldest event that is ready or in a call. An unordered one in a call may have been delayed on purpose. */
+    Duration age() {
+        Events running = waiting(Failed.RUNNING);
+        if (running == null || running.example().sequence().isEmpty()) {
+            return unclaimed == State.EXTERNAL ? Duration.ZERO : lag;
+        }
+        Duration age = Duration.between(running.example().occurredAt(), now);
+        return age.compareTo(lag) > 0 ? age : lag;
+    }
+
+    boolean isBehind() {
+        return age().compareTo(NOTICEABLE) >= 0;
+    }
+
+    /** Whether events are late and no failure explains that. Below a minute, any other trouble matters more. */
+    boolean hasBacklog() {
+        if (oldest == null || lag.compareTo(NOTICEABLE) < 0 || state() == State.DEGRADED) {
+            return false;
+        }
+        String kind = oldest.failure().map(EventInfo.Failure::kind).orElse("");
+        boolean requested = kind.equals(Failed.RETRY_AFTER) && waiting(kind) != null;
+        // The retries of a consumer that fails slowly are held back, and so become late.
+        boolean heldBack = Copies.isCopy(name) && oldest.hasFailed() && waits.commonestFailure() != null;
+        return !requested && !heldBack && waiting(FIRST_CALL_FAILED) == null;
+    }
+}

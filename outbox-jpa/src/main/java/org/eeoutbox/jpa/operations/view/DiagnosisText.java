@@ -1,0 +1,171 @@
+package org.eeoutbox.jpa.operations.view;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
+import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Words a row's cause and its next step, in about 25 words that fit one line of the console. Add no sentence for a further fact.
+ *
+ * @param busiestHere the consumer that takes the most time on the reader's own node, if that node is calling the channel's consumers
+ */
+record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
+
+    String reason() {
+        ChannelFacts own = row.own();
+        return switch (cause) {
+            case UNSERVED -> "No relay has registered this channel. Start an application that has it.";
+            case PAUSED -> paused(requireNonNull(own.pause()));
+            case EXTERNAL -> "An external reader publishes this channel.";
+            case CONSUMER_STOPPED -> requireNonNull(own.calls().stopped());
+            case CALLS_HANG ->
+                "Calls hang: " + call() + ". Restore what it waits for; OUTBOX-332 in the log names the line.";
+            case TABLES_FAIL ->
+                "The outbox's tables keep failing for " + counted()
+                        + ". Look for a database session that holds an inbox key, and end it.";
+            case ORDER_GAP -> gap();
+            case CIRCUIT_OPEN ->
+                "Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls, unless their errors blame the events.";
+            case BACKLOG -> LogText.of(own.age()) + " behind" + backlog();
+            case KEEPS_FAILING ->
+                counted() + (events().count() == 1 ? " keeps" : " keep") + " failing" + exception(" with ") + ", "
+                        + events().failure().attempts() + " times so far. Fix the cause, or repair, skip or discard "
+                        + them() + ".";
+            case UNKNOWN_TYPE ->
+                "No running deployment knows the type of " + counted() + ", such as '"
+                        + events().example().type() + "'. Deploy its consumer, or discard " + them() + ".";
+            case WRONG_STORE ->
+                "The tenant of " + counted()
+                        + " has another store, or no known one. Fix Tenants.storeOf, or erase the tenant here if this store is a copy.";
+            case NEWER_FORMAT -> "A newer release has written " + counted() + ". Upgrade the nodes that run the relay.";
+            case REQUESTED_WAIT ->
+                counted()
+                        + " must wait at a consumer's request, or for an unavailable tenant. Once the cause is gone, wait or retry now.";
+            case QUARANTINED -> quarantined(own.counts().quarantined());
+            case NOT_ROLLED_OUT ->
+                "The gradual rollout holds back " + counted() + ". Raise outbox.channel." + channel() + ".rollout.";
+            case RETRYING ->
+                row.events(cause) == null
+                        ? "Aggregates are blocked until their first events have been retried."
+                        : counted() + " will be retried" + exception(" after ") + ". If that fails too, fix the cause.";
+            case SEE_CHANNEL ->
+                "Its channel '" + channel() + "' is " + condition(row.source().orElseThrow()) + "; see that row.";
+            case SLOW_CALL ->
+                own.calls().method() == null ? "Events are in slow calls, or next for one." : call() + ".";
+            case PAUSE_BYPASSED ->
+                "A deployment without the paused consumer '"
+                        + row.bypassedConsumer().orElseThrow().subscription().consumer()
+                        + "' delivers the channel to its own consumers.";
+            case SEE_CONSUMER -> seeConsumers(row.troubledConsumers());
+            case NONE ->
+                row.subscription().filter(each -> !each.subscription().local()).isPresent()
+                        ? "No parked event is late, blocked or quarantined. Events in the broker are not counted."
+                        : "No event is late, blocked or quarantined.";
+        };
+    }
+
+    /** A command that shows the cause's event, or previews its repair. Plain {@code find} already lists the quarantine. */
+    @Nullable
+    String command() {
+        if (row.events(cause) == null || cause == Cause.QUARANTINED) {
+            return null;
+        }
+        return cause == Cause.ORDER_GAP
+                ? "outboxctl repair " + events().example().id()
+                        + " --set-header ce.previoussequence= --reason 'its predecessor is lost' --dry-run"
+                : "outboxctl show " + events().example().id();
+    }
+
+    private static String paused(ChannelFacts.Pause pause) {
+        return (pause.consumer() == null ? "Paused at " : "The consumer '" + pause.consumer() + "' was paused at ")
+                + pause.since().truncatedTo(ChronoUnit.SECONDS)
+                + (pause.actor() == null ? "." : " by " + pause.actor() + ": " + pause.reason());
+    }
+
+    private String gap() {
+        EventInfo event = events().example();
+        String gap = "Sequence "
+                + ReleasedSentences.missingSequence(events().failure().error()).orElseThrow() + " of "
+                + event.aggregate().type() + " " + event.plainAggregateId()
+                + " is missing (order=reject). If it is lost, ";
+        return gap + "repair the next event with an empty ce.previoussequence header"
+                + (event.state() == EventState.QUARANTINED ? ", and republish it." : ".");
+    }
+
+    private String quarantined(Count count) {
+        return (count.value() == 1
+                        ? "1 event is quarantined" + exception(" after ")
+                        : count + " events are quarantined" + exception(", such as after "))
+                + ". Fix the cause and republish " + them() + ", or discard " + them() + ".";
+    }
+
+    /** The tables show calls only while one outlasts its claim, so their silence does not mean that nothing is delivered. */
+    private String backlog() {
+        String key = "outbox.consumer." + channel() + ".concurrency.";
+        String busiest = busiestHere != null ? busiestHere : row.own().calls().busiest();
+        boolean parked = row.parkedFor().isPresent();
+        if (busiest != null) {
+            return ": its consumers are not keeping up, and '" + busiest + "' takes the most time. Raise " + key;
+        }
+        if (row.own().waits().calls() != null) {
+            return (parked ? ": the consumer is" : ": its consumers are") + " not keeping up. Raise " + key;
+        }
+        if (parked
+                || row.ownConsumers().stream()
+                        .anyMatch(each -> each.subscription().local())) {
+            return ". Check that the application runs. If it does, raise " + key;
+        }
+        return ". Check that a relay runs and reaches the broker.";
+    }
+
+    private static String condition(ChannelFacts channel) {
+        if (channel.state() == State.PAUSED) {
+            return "paused";
+        }
+        return channel.isBehind() ? LogText.of(channel.age()) + " behind" : "holding events back";
+    }
+
+    private static String seeConsumers(List<String> names) {
+        return names.size() == 1
+                ? "Its consumer '" + names.get(0) + "' needs attention; see that row."
+                : names.size() + " of its consumers need attention; see their rows.";
+    }
+
+    /** Leaves out the package of the method's class. */
+    private String call() {
+        String method = requireNonNull(row.own().calls().method());
+        return method.substring(method.lastIndexOf('.', method.lastIndexOf('.') - 1) + 1) + " has been running for "
+                + LogText.of(row.own().calls().elapsed());
+    }
+
+    private String channel() {
+        return row.parkedFor().map(ParkingChannel::channel).orElse(row.own().name());
+    }
+
+    private Events events() {
+        return requireNonNull(row.events(cause));
+    }
+
+    private String counted() {
+        return LogText.count(events().count(), "event");
+    }
+
+    private String them() {
+        return events().count() == 1 ? "it" : "them";
+    }
+
+    private String exception(String preposition) {
+        String kind = events().failure().kind();
+        return ChannelWaits.isException(kind) ? preposition + kind : "";
+    }
+}
