@@ -40,7 +40,7 @@ record Dashboard(
      *
      * @param own empty if this database does not publish the channel
      * @param counts with the consumers' parked events; empty if all events stay in a broker
-     * @param behind whether a consumer needs attention. A stalled one may receive this channel under another name
+     * @param shownState the channel's state, or {@code DEGRADED} if that is OK while a consumer needs attention, since the counts include the consumers'
      * @param stalled whether its messages from a broker make no progress on this node
      * @param held whether the channel is stopped only because one of its consumers is paused
      * @param anyPaused whether one of its consumers is paused
@@ -50,7 +50,7 @@ record Dashboard(
             Optional<Channel> own,
             Optional<Counts> counts,
             List<Row> rows,
-            boolean behind,
+            State shownState,
             boolean stalled,
             boolean held,
             boolean anyPaused) {
@@ -87,8 +87,10 @@ record Dashboard(
      *
      * @param own its parked events; empty if it has never had any
      * @param registered whether a running node has it
+     * @param slow whether it is in a slow call on this node, which the tables do not show for a broker's message
      */
-    record Row(String consumer, Optional<Channel> own, boolean registered, Optional<ConsumerPause> pause) {}
+    record Row(
+            String consumer, Optional<Channel> own, boolean registered, boolean slow, Optional<ConsumerPause> pause) {}
 
     record Counts(String name, Count pending, Count waiting, Count quarantined, Count blocked) {
 
@@ -135,10 +137,15 @@ record Dashboard(
                 parked.ifPresent(counted::add);
                 boolean registered =
                         overview.consumers().getOrDefault(channel, List.of()).contains(consumer);
-                rows.add(new Row(consumer, parked, registered, Optional.ofNullable(pauses.get(parking))));
+                boolean slow = overview.slowCalls().stream()
+                        .anyMatch(call -> call.channel().equals(channel)
+                                && call.consumer().equals(consumer));
+                rows.add(new Row(consumer, parked, registered, slow, Optional.ofNullable(pauses.get(parking))));
             });
-            boolean behind = !overview.stalledConsumers().isEmpty()
-                    || consumers.keySet().stream().anyMatch(troubled::contains);
+            State shownState = own.map(each -> each.status().state()).orElse(State.OK);
+            if (shownState == State.OK && consumers.keySet().stream().anyMatch(troubled::contains)) {
+                shownState = State.DEGRADED;
+            }
             Optional<Counts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(Counts.of(channel, counted));
             boolean stopped = own.isPresent() && own.get().status().state() == State.PAUSED;
             boolean anyPaused = rows.stream().anyMatch(row -> row.pause().isPresent());
@@ -147,7 +154,7 @@ record Dashboard(
                     own,
                     counts,
                     rows,
-                    behind,
+                    shownState,
                     overview.stalledConsumers().stream()
                             .anyMatch(each -> each.channel().equals(channel)),
                     stopped && anyPaused && !overview.pausedChannels().contains(channel),

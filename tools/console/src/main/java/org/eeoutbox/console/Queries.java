@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -27,12 +29,12 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.ListedEvent;
-import org.eeoutbox.operations.Overview;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.QuarantineCause;
 import org.eeoutbox.operations.Timeline;
 import org.eeoutbox.spi.InboxCounts;
+import org.jspecify.annotations.Nullable;
 
 /** Runs queries, and joins the tables' figures with this node's. */
 record Queries(Backend backend) {
@@ -49,7 +51,12 @@ record Queries(Backend backend) {
             List<IncomingSummary> incoming,
             Optional<List<StoreSummary>> stores) {}
 
-    record Channel(ChannelStatus status, Optional<RelayStatus.Channel> node) {}
+    record Channel(
+            ChannelStatus status,
+            String cause,
+            @Nullable UUID causeEvent,
+            DiagnosedOverview.@Nullable Failing failing,
+            Optional<RelayStatus.Channel> node) {}
 
     record Causes(List<QuarantineCause> causes) {}
 
@@ -158,12 +165,21 @@ record Queries(Backend backend) {
     }
 
     Channels overview() {
-        Overview overview = backend.inspection.overview();
         Map<String, RelayStatus.Channel> node = backend.relay.channels();
+        // Consumers behind a broker do not hold up publishing.
+        Map<String, String> busiest = new HashMap<>(backend.relay.busiestConsumers());
+        busiest.keySet()
+                .removeIf(name -> !node.containsKey(name) || !node.get(name).local());
+        DiagnosedOverview overview = DiagnosedOverview.read(backend.inspection, busiest);
         return new Channels(
                 overview.at(),
-                overview.channels().stream()
-                        .map(status -> new Channel(status, Optional.ofNullable(node.get(status.name()))))
+                overview.rows().stream()
+                        .map(row -> new Channel(
+                                row.status(),
+                                row.cause(),
+                                row.event(),
+                                row.failing(),
+                                Optional.ofNullable(node.get(row.status().name()))))
                         .toList(),
                 backend.inspection.consumersByChannel(),
                 backend.inspection.pausedChannels(),

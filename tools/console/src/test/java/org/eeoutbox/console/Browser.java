@@ -167,7 +167,7 @@ final class Browser implements AutoCloseable {
                         """)).as("What is off the screen on %s", name).isEmpty();
     }
 
-    private void save(String name) throws IOException {
+    void save(String name) throws IOException {
         Files.write(
                 Files.createDirectories(Path.of("target/screenshots")).resolve(name + ".png"),
                 driver.getScreenshotAs(OutputType.BYTES));

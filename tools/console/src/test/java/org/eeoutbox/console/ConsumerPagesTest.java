@@ -67,7 +67,7 @@ class ConsumerPagesTest extends EmbeddedConsole {
     void theOverviewShowsStalledConsumersAlthoughTheTablesAreInOrder() {
         TABLES.postpone("running", "running");
         letTheNodePublish();
-        assertThat(VIEWER.get("").text()).contains("No event is late").doesNotContain("stalled");
+        assertThat(VIEWER.get("").text()).contains(" ok ").doesNotContain("stalled");
 
         stall(
                 new StalledConsumer(
@@ -79,8 +79,7 @@ class ConsumerPagesTest extends EmbeddedConsole {
                 .contains("orders are stalled on this node, for 3 min so far, at the event " + Tables.MARKUP
                         + ". It fails.")
                 .contains(Tables.MARKUP + " are stalled on this node. The login has failed.")
-                .containsOnlyOnce("Publishing is up to date.")
-                .doesNotContain("No event is late");
+                .doesNotContain("No event is late", " ok ");
         assertThat(page.html().select("x-text")).isEmpty();
     }
 
@@ -108,8 +107,8 @@ class ConsumerPagesTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @CsvSource({
-        "running, running, 'Events in slow calls, or next for one: 1'",
-        "retry, unknown-type, knows their type: 1"
+        "running, running, 'Events are in slow calls, or next for one'",
+        "retry, unknown-type, knows the type of 1 event"
     })
     void aWaitWithoutAFailureDoesNotReadAsOne(String reason, String kind, String overview) {
         TABLES.postpone(reason, kind);

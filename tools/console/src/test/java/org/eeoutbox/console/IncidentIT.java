@@ -207,8 +207,9 @@ class IncidentIT {
         browser.open(console);
         browser.toggle("refresh");
         assertThat(browser.text("nav")).contains("1 paused");
-        assertThat(browser.text(".consumer:has(.paused)"))
-                .contains(prefix + "billing", "by admin", "the payment service is down");
+        assertThat(browser.text(".consumer:has(.paused)")).contains(prefix + "billing");
+        assertThat(browser.text(".consumer:has(.paused) + .diagnosis"))
+                .contains("by admin", "the payment service is down");
         assertThat(browser.holds(
                         "document.querySelector('.charts').getBoundingClientRect().bottom + scrollY < innerHeight"))
                 .as("The charts are above the fold")

@@ -61,13 +61,13 @@ class IncomingPageTest extends EmbeddedConsole {
         TABLES.addPending();
         stall(new StalledConsumer("orders", "Kafka is down.", Optional.empty(), Optional.empty()));
 
-        assertThat(VIEWER.get("").html().select(".channel").text())
-                .contains("failing on this node This node cannot publish to it.")
+        assertThat(VIEWER.get("").html().select(".channel, .diagnosis").text())
+                .contains("failing on this node")
                 .doesNotContain("up to date", " ok ");
 
         letTheNodePublish();
-        assertThat(VIEWER.get("").html().select(".channel").text())
-                .contains(" ok Events are waiting to be published.")
+        assertThat(VIEWER.get("").html().select(".channel, .diagnosis").text())
+                .contains("Events are in slow calls")
                 .doesNotContain("up to date");
     }
 }

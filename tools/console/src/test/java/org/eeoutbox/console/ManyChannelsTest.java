@@ -63,7 +63,11 @@ class ManyChannelsTest extends EmbeddedConsole {
 
         List<String> states = VIEWER.get("").html().select(".channels .state").eachText();
 
-        assertThat(states.get(1)).contains("degraded", "Quarantined events: 14");
+        assertThat(states.get(1)).isEqualTo("degraded");
+        assertThat(VIEWER.get("").html().select(".diagnosis").eachText())
+                .satisfiesExactly(
+                        channel -> assertThat(channel).contains("'picking' needs attention"),
+                        consumer -> assertThat(consumer).startsWith("14 events are quarantined"));
         assertThat(states.subList(2, states.size())).containsOnly("ok", "registered");
     }
 
@@ -73,8 +77,8 @@ class ManyChannelsTest extends EmbeddedConsole {
         TABLES.addPending();
         TABLES.sql("UPDATE outbox_event SET channel = 'mails', occurred_at = DATEADD(SECOND, -15, NOW())");
 
-        assertThat(VIEWER.get("").html().select(".channel").get(1).text())
+        assertThat(VIEWER.get("").html().select(".channels tbody").get(1).text())
                 .startsWith("mails")
-                .contains("s old.");
+                .contains(" behind.");
     }
 }

@@ -52,7 +52,8 @@ class OverviewTest extends EmbeddedConsole {
         assertThat(page.select("tr:has(td .badge.bad)"))
                 .map(row -> row.select("th, .badge.bad").text())
                 .containsExactly("orders 15", "billing 15");
-        assertThat(page.expectFirst(".channel").text()).contains("Publishing is up to date.");
+        assertThat(page.expectFirst(".channel .state .badge").text()).isEqualTo("degraded");
+        assertThat(page.select("tr:has(.bad) .ok")).isEmpty();
         assertThat(page.select(".notice.bad:not([hidden])").text()).startsWith("15 quarantined events");
         assertThat(page.select("td a.bad").eachAttr("href")).hasSize(2).allSatisfy(link -> {
             assertThat(link).doesNotContain("%40");
@@ -121,8 +122,9 @@ class OverviewTest extends EmbeddedConsole {
         OPERATOR.submit(preview, REASON);
         assertThat(paused()).containsExactly("shipping");
         Document page = VIEWER.get("").html();
-        assertThat(page.select(".consumer:has(.paused)").text())
-                .startsWith("shipping paused " + Tables.MARKUP + " by operator at 20");
+        assertThat(page.select(".consumer:has(.paused)").text()).startsWith("shipping paused");
+        assertThat(page.select(".consumer:has(.paused) + .diagnosis").text())
+                .startsWith(Tables.MARKUP + " by operator at 20");
         assertThat(page.select("nav a:has(.badge)").eachText())
                 .containsExactly("Overview 2", "Quarantine 15", "Consumers 1 paused");
         assertThat(page.select("x-text, .channels .button")).isEmpty();

@@ -14,6 +14,7 @@ import org.eeoutbox.console.billing.Refunds;
 import org.eeoutbox.console.incident.Checkout;
 import org.eeoutbox.console.incident.Order;
 import org.eeoutbox.console.incident.Shipping;
+import org.eeoutbox.console.incident.TaxedShop;
 import org.eeoutbox.console.roles.Invoices;
 import org.eeoutbox.console.roles.WithoutRole;
 import org.eeoutbox.console.shop.FormLogin;
@@ -114,6 +115,16 @@ final class ShopWar {
                 Order.class,
                 org.eeoutbox.console.incident.Billing.class,
                 Shipping.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Has only local channels, with the defaults of the guides. */
+    static Path withTaxService(Path directory) throws IOException {
+        War war = base(directory.resolve("shop.war"), ".*", "outbox.defaults=3\nconsole.password=" + Client.PASSWORD)
+                .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
+        for (Class<?> type : List.of(Shop.class, Login.class, TaxedShop.class)) {
             war.withClass(type);
         }
         return war.path();

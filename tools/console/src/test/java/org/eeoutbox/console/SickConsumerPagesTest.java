@@ -35,6 +35,28 @@ class SickConsumerPagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void anEventThatKeepsFailingHasABannerEvenDuringABacklog() {
+        TABLES.postpone("retry", "ConnectException");
+        TABLES.sql("UPDATE outbox_waiting SET attempts = 4 WHERE reason = 'retry'");
+        assertThat(VIEWER.get("").text()).doesNotContain("keeps failing");
+
+        TABLES.sql("UPDATE outbox_waiting SET attempts = 5 WHERE reason = 'retry'");
+        TABLES.addPending();
+        TABLES.sql("UPDATE outbox_event SET occurred_at = DATEADD(HOUR, -1, NOW())");
+
+        Client.Reply page = OPERATOR.get("");
+        assertThat(page.html().select("#notices").text())
+                .contains("1 event keeps failing on " + Tables.MARKUP + ", 5 times");
+        assertThat(page.html().select("x-text")).isEmpty();
+        assertThat(OPERATOR.get(page.html()
+                                .expectFirst("a:contains(Review event)")
+                                .attr("href"))
+                        .text())
+                .contains(Tables.POISON.toString(), "Repair", "Skip");
+        assertThat(VIEWER.get("api/overview").body()).contains("\"cause\":\"backlog\"");
+    }
+
+    @Test
     void theLagLineHasAGapWhileNothingIsAcked() {
         List<Sample> samples = List.of(
                 new Sample(Instant.EPOCH, 0.2, Duration.ofSeconds(7)),
@@ -95,7 +117,7 @@ class SickConsumerPagesTest extends EmbeddedConsole {
         TABLES.sql("UPDATE outbox_subscription SET is_local = FALSE");
         Supplier<String> audit = () -> VIEWER.get("")
                 .html()
-                .expectFirst(".consumer:has(th:contains(audit))")
+                .select(".consumer:has(th:contains(audit)) + .diagnosis")
                 .text();
         String waiting = "waits while another consumer of its application is paused";
         assertThat(audit.get()).doesNotContain(waiting);
