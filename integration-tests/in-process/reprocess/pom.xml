@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.reprocess</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>PostgreSqlReleaseIT,CrashLoopIT,DayOfAttemptsIT,ViewReplicasIT,HangingSuspectsIT,LongTransactionsIT,ConnectionPoolIT,PostgreSqlReprocessIT,PostgreSqlPauseIT,PausedAfterFailureIT,PostgreSqlLatin1IT,PostgreSqlSharedEventIT,*BatchEndingsIT, MySqlCaughtDeadlockIT, FailingApiCallsIT, PostgreSqlRelaySessionIT</it.smoke>
+    <it.smoke>StatusAdviceIT,PostgreSqlReleaseIT,CrashLoopIT,DayOfAttemptsIT,ViewReplicasIT,HangingSuspectsIT,LongTransactionsIT,ConnectionPoolIT,PostgreSqlReprocessIT,PostgreSqlPauseIT,PausedAfterFailureIT,PostgreSqlLatin1IT,PostgreSqlSharedEventIT,*BatchEndingsIT, MySqlCaughtDeadlockIT, FailingApiCallsIT, PostgreSqlRelaySessionIT</it.smoke>
   </properties>
 
   <dependencyManagement>

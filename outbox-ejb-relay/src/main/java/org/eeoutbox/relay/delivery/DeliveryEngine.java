@@ -284,6 +284,13 @@ public final class DeliveryEngine {
                 .isolation();
     }
 
+    /** The consumer that has lately taken the most time, for each channel that is making calls now. */
+    public Map<String, String> busiestConsumers() {
+        Map<String, String> busiest = new HashMap<>();
+        schedulers.forEach((channel, each) -> each.busiestConsumer().ifPresent(name -> busiest.put(channel, name)));
+        return busiest;
+    }
+
     /** The calls that have outlasted their channel's {@code slow-after}, the longest first. */
     public List<SlowCall> slowCalls() {
         return schedulers.values().stream()

@@ -146,6 +146,13 @@ public class RunningNode implements RelayStatus {
     }
 
     @Override
+    public Map<String, String> busiestConsumers() {
+        return node.flatMap(Node::delivery)
+                .map(engine -> engine.busiestConsumers())
+                .orElse(Map.of());
+    }
+
+    @Override
     public List<StalledConsumer> stalledConsumers() {
         return status().map(now -> now.consumers().stalled()).orElse(List.of());
     }
