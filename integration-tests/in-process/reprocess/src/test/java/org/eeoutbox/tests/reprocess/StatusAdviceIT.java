@@ -32,6 +32,7 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.Repair;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
 import org.jspecify.annotations.NullMarked;
@@ -439,11 +440,10 @@ class StatusAdviceIT extends Releases {
         paste(requireNonNull(shown.command()).replace("--dry-run", "--yes"));
     }
 
-    private void repairEach() throws Exception {
+    private void repairEach() throws SQLException {
+        Repair repair = Repair.headerChanges(Map.of("ce.previoussequence", ""));
         for (String id : database.strings("SELECT id FROM outbox_waiting UNION SELECT id FROM outbox_event")) {
-            paste(requireNonNull(shown.command())
-                    .replace(String.valueOf(shown.event()), id)
-                    .replace("--dry-run", "--yes"));
+            operations().repair(UUID.fromString(id), repair, Deployed.WHY);
         }
     }
 
