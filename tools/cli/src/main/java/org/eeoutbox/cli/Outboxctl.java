@@ -122,6 +122,7 @@ public final class Outboxctl {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setSubcommandsCaseInsensitive(true);
         line.setOptionsCaseInsensitive(true);
+        RepeatedOptions.allowEqual(line);
         Instant now = Instant.now();
         line.registerConverter(TimeArgument.class, text -> TimeArgument.parse(text, now));
         line.registerConverter(UUID.class, Outboxctl::id);

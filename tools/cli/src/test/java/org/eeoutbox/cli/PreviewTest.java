@@ -69,6 +69,19 @@ class PreviewTest {
     }
 
     @Test
+    void aWrapperMayRepeatAnOptionButNotChangeIt() throws SQLException {
+        String command = DISCARD + "--channel orders --until now --reason r --yes";
+
+        assertThat(run(command + " --channel mails").exitCode()).isEqualTo(2);
+        assertThat(run(command + " --dry-run --dry-run=false").exitCode()).isEqualTo(2);
+        assertThat(run(command + " --dry-run --dry-run").exitCode()).isZero();
+        assertThat(strings("SELECT channel FROM outbox_event")).hasSize(2);
+
+        assertThat(run(command, "--url", url(), "--url=" + url()).exitCode()).isZero();
+        assertThat(strings("SELECT channel FROM outbox_event")).containsExactly("mails");
+    }
+
+    @Test
     void relativeTimesAreFixed() {
         assertThat(run(DISCARD + "--channel orders --reason r --dry-run --from", "2h ago")
                         .out())
