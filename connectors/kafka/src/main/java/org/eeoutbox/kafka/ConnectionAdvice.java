@@ -15,7 +15,7 @@ import org.eeoutbox.spi.ApplicationLoader;
 final class ConnectionAdvice {
 
     private static final String SHARED_LOGIN =
-            " The channel takes its login and TLS from 'kafka.*'. If those keys are for" + " another client, set '"
+            " The channel takes its login and TLS from 'kafka.*'. If those keys are for another client, set '"
                     + Setting.KAFKA_SHARED_LOGIN.key() + "=false'.";
 
     private ConnectionAdvice() {}

@@ -115,7 +115,7 @@ public enum ConsumerLog implements LogMessage {
             393,
             Level.ERROR,
             "The JVM keeps dying while the consumer '%s' (%s) processes event %s of channel '%s', also when that call runs alone. %s."),
-    LIKELY_TIMEOUT(
+    SLOW_CALL_FAILED(
             394, Level.WARNING, "The consumer '%s' (%s) has failed in a slow call for event %s of channel '%s'. %s"),
     SUMMARY(
             395,

@@ -52,7 +52,7 @@ final class CallLog {
             log(ConsumerLog.FAILED, method, event, cause, consumer.name(), method, nameOf(event), call.channel());
             FailureText.hintOf(cause)
                     .ifPresent(hint -> log(
-                            ConsumerLog.LIKELY_TIMEOUT,
+                            ConsumerLog.SLOW_CALL_FAILED,
                             method,
                             event,
                             null,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.Rollouts.Events;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +72,8 @@ record RolloutRow(
                     + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
         } else if (remedy.hasCommand) {
             command = Optional.of(
-                    "outboxctl catch-up --channel=" + shellWord(events.channel()) + " --consumer=" + shellWord(consumer)
-                            + type.map(name -> " --type=" + shellWord(name)).orElse("")
+                    "outboxctl catch-up --channel=" + ShellWord.of(events.channel()) + " --consumer=" + ShellWord.of(consumer)
+                            + type.map(name -> " --type=" + ShellWord.of(name)).orElse("")
                             + " --from=" + expectedFrom.truncatedTo(ChronoUnit.MILLIS) + " --until="
                             + seconds(until.plus(MARGIN)) + " --reason=new-consumer --dry-run");
         }
@@ -81,9 +82,5 @@ record RolloutRow(
 
     private static Instant seconds(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    private static String shellWord(String text) {
-        return text.matches("[\\w.:/-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }
