@@ -24,7 +24,8 @@ final class RepeatedOptions {
     private static void requireEqual(CommandLine command) {
         ParseResult parsed = command.getParseResult();
         for (OptionSpec option : parsed.matchedOptionsSet()) {
-            if (!option.isMultiValue() && Set.copyOf(option.originalStringValues()).size() > 1) {
+            if (!option.isMultiValue()
+                    && Set.copyOf(option.originalStringValues()).size() > 1) {
                 throw new ParameterException(
                         command, "option '" + option.longestName() + "' has different values; give it only once");
             }

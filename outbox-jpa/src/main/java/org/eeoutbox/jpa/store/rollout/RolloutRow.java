@@ -8,8 +8,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.consumer.Rollouts.Events;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.internal.log.ShellWord;
+import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +71,11 @@ record RolloutRow(
             advice = "Those nodes had the consumer '" + replaces
                     + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
         } else if (remedy.hasCommand) {
-            command = Optional.of(
-                    "outboxctl catch-up --channel=" + ShellWord.of(events.channel()) + " --consumer=" + ShellWord.of(consumer)
-                            + type.map(name -> " --type=" + ShellWord.of(name)).orElse("")
-                            + " --from=" + expectedFrom.truncatedTo(ChronoUnit.MILLIS) + " --until="
-                            + seconds(until.plus(MARGIN)) + " --reason=new-consumer --dry-run");
+            command = Optional.of("outboxctl catch-up --channel=" + ShellWord.of(events.channel()) + " --consumer="
+                    + ShellWord.of(consumer)
+                    + type.map(name -> " --type=" + ShellWord.of(name)).orElse("")
+                    + " --from=" + expectedFrom.truncatedTo(ChronoUnit.MILLIS) + " --until="
+                    + seconds(until.plus(MARGIN)) + " --reason=new-consumer --dry-run");
         }
         return new ConsumerGap(events.channel(), consumer, type, expectedFrom, until, facts + advice, command);
     }
