@@ -5,6 +5,7 @@ import static org.eeoutbox.kafka.ScriptedBatch.eventually;
 
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ class ConnectionAdviceIT {
     /** Bound without listening, so that it refuses connections and no other process can take it. */
     private static Socket closedPort() throws IOException {
         Socket socket = new Socket();
-        socket.bind(new InetSocketAddress("127.0.0.1", 0));
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         return socket;
     }
 
