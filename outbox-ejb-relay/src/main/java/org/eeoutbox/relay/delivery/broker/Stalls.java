@@ -105,7 +105,8 @@ public final class Stalls {
                         .filter(call -> call.elapsed().compareTo(HANGING) >= 0)
                         .max(Comparator.comparing(SlowCall::elapsed))
                         .map(call -> stall(
-                                "A call of " + call.method() + " has not returned, and later events wait for it.",
+                                "A call of " + call.method() + " has not returned, and "
+                                        + (settings.parks() ? "its aggregate's " : "") + "later events wait for it.",
                                 call.eventId(),
                                 call.elapsed())));
     }

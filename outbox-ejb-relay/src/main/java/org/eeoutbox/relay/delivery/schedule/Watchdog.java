@@ -59,6 +59,10 @@ final class Watchdog {
 
     void inspect(Run run, long now) {
         if (hasTimedOut(run, now)) {
+            if (run.exceeds(settings.slowAfter(), now)) {
+                // After the interrupt, the thread's stack no longer shows where the call has waited.
+                logSlowIfDue(run, now);
+            }
             run.interrupt(
                     "it has exceeded '" + settings.timeoutKey() + "' ("
                             + LogText.of(settings.timeout().orElseThrow()) + ")",
@@ -81,7 +85,7 @@ final class Watchdog {
             abandon(run);
         }
         if (stuck || run.exceeds(settings.slowAfter(), now)) {
-            run.describe(now).filter(call -> run.isReportDue(now)).ifPresent(call -> logSlow(call, run));
+            logSlowIfDue(run, now);
             if (!run.slow) {
                 replace(run);
                 if (jobs.threads.areAllSlow()) {
@@ -172,6 +176,10 @@ final class Watchdog {
                         + ", but a blocking read ignores that, so give the consumers' clients timeouts of their own")
                 .orElseGet(() ->
                         "Set '" + settings.key("timeout") + "', and give the consumers' clients timeouts of their own");
+    }
+
+    private void logSlowIfDue(Run run, long now) {
+        run.describe(now).filter(call -> run.isReportDue(now)).ifPresent(call -> logSlow(call, run));
     }
 
     private void logSlow(SlowCall call, Run run) {
