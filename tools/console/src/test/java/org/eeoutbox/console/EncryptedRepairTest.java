@@ -70,6 +70,21 @@ class EncryptedRepairTest extends EmbeddedConsole {
                 .containsExactly(reason);
     }
 
+    @Tag("smoke")
+    @Test
+    void theLastCommandEndsTheDelayOfAnEventThatIsStillRetried(@TempDir Path directory) throws IOException {
+        TABLES.postpone("retry", "IllegalArgumentException");
+        TABLES.sql("UPDATE outbox_waiting SET attempts = 7 WHERE id = ?", Tables.POISON);
+        Reply page = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
+        List<String> commands = page.html().select("ol pre").eachText();
+        assertThat(commands).hasSize(4);
+
+        PastedCommand.run(commands.get(3), ENVIRONMENT, directory);
+
+        assertThat(TABLES.sql("SELECT id FROM outbox_waiting WHERE available_at <= NOW()"))
+                .containsExactly(Tables.POISON.toString());
+    }
+
     @Test
     void itsHeadersCanStillBeRepairedOnThePage() {
         Reply page = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
