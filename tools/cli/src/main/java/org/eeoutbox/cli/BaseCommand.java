@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,12 @@ abstract class BaseCommand implements Callable<Integer> {
 
     final TableNames names() {
         return new TableNames(schema, prefix);
+    }
+
+    /** What a suggested command needs to reach the same tables; empty, or with a leading space. */
+    final String tableOptions() {
+        return (schema == null ? "" : " --schema=" + ShellWord.of(schema))
+                + (prefix.equals(TableNames.DEFAULT.prefix()) ? "" : " --prefix=" + ShellWord.of(prefix));
     }
 
     /** The names, with an invalid one reported as a usage error. */

@@ -70,6 +70,7 @@ final class FindCommand extends DatabaseCommand {
             UUID id = Outboxctl.uuid(event.eventId()).orElse(event.stored().id());
             tell(Texts.lines("outboxctl: an event keeps failing " + where + ", and is still retried after "
                     + event.stored().failure().orElseThrow().attempts() + " attempts. See 'outboxctl show " + id
+                    + tableOptions()
                     + "'."));
         }
         if (failing.next().isPresent()) {

@@ -87,7 +87,7 @@ final class StatusCommand extends BaseCommand {
             String subject = ParkingChannel.parse(name)
                     .map(parked -> parked.consumer() + " on " + parked.channel())
                     .orElse(name);
-            tell("For " + Texts.cell(subject, LONGEST_CELL) + ": " + row.command());
+            tell("For " + Texts.cell(subject, LONGEST_CELL) + ": " + row.command() + tableOptions());
         }
     }
 

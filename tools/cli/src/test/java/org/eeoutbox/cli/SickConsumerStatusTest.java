@@ -222,6 +222,47 @@ class SickConsumerStatusTest {
     }
 
     @Test
+    void aHangIsNotOkAfterTheTimeoutHasRestartedItsCall() throws SQLException {
+        waiting(BILLING, 12, "running", "running", "Billing.charge has been running for 12 s.");
+        assertThat(status(BILLING).getString("state")).isEqualTo("ok");
+
+        sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(MINUTE, -10, NOW())");
+
+        assertThat(status(BILLING).getString("state")).isEqualTo("degraded");
+        assertThat(reason(BILLING)).contains("hang: Billing.charge has been running for 12 s", "10 min old");
+        assertThat(run("doctor").out()).doesNotContainPattern("(warning|error) +unread");
+    }
+
+    @Test
+    void repeatedTimeoutsAreAHangAndNoPoison() throws SQLException {
+        waiting(BILLING, 600, "retry", "CallTimeoutException", "Billing.charge: timed out");
+        sql.update("UPDATE outbox_waiting SET attempts = 8");
+
+        assertThat(status(BILLING).getString("cause")).isEqualTo("calls-hang");
+        assertThat(reason(BILLING)).contains("timeout", "10 min old").doesNotContain("discard");
+    }
+
+    @Test
+    void severalFailingEventsMayBeAnOutageSoNoDiscardIsAdvised() throws SQLException {
+        waiting(BILLING, 600, "retry", "ConnectException", "Billing.charge: down");
+        waiting(BILLING, 600, "retry", "SocketException", "Billing.charge: down");
+        sql.update("UPDATE outbox_waiting SET attempts = 9");
+
+        assertThat(reason(BILLING)).contains("2 events keep failing", "retried").doesNotContain("discard");
+    }
+
+    @Test
+    void suggestedCommandsKeepTheSchema() throws SQLException {
+        UUID id = waiting(BILLING, 0, "retry", "ConnectException", "Billing.charge: down");
+        sql.update("UPDATE outbox_waiting SET attempts = 9");
+        String show = "show " + id + " --schema=PUBLIC";
+
+        assertThat(run("status --schema PUBLIC").err()).contains(show);
+        assertThat(run("find --schema PUBLIC").err()).contains(show);
+        assertThat(run(show).out()).contains("order-4711");
+    }
+
+    @Test
     void aGapThatHasOpenedTheBreakerBlamesNoService() throws SQLException {
         waiting(
                 BILLING,

@@ -35,6 +35,9 @@ record ChannelFacts(
     /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
     private static final Duration NOTICEABLE = Duration.ofSeconds(10);
 
+    /** A call of this length has not merely begun just before the end of its claim. */
+    private static final Duration LONG_CALL = Duration.ofSeconds(3);
+
     record Counts(Count pending, Count waiting, Count quarantined, Count blocked) {}
 
     /** A pause of the channel, or of a consumer. The actor and the reason are null if their audit entry has expired. */
@@ -52,7 +55,7 @@ record ChannelFacts(
             return State.LAGGING;
         }
         boolean degraded = counts.quarantined().value() + counts.blocked().value() > 0
-                || calls().hangs()
+                || callsHang()
                 || calls().stopped() != null
                 || waits.failing() != null
                 || failedByTables() != null
@@ -70,6 +73,25 @@ record ChannelFacts(
     CallReport calls() {
         CallReport calls = waits.calls();
         return calls == null ? CallReport.NONE : calls;
+    }
+
+    boolean callsHang() {
+        return calls().hangs() || timingOut() != null || hasLateEventInLongCall();
+    }
+
+    /** The events that keep failing, if the one with the most attempts has exceeded the consumer's timeout. */
+    @Nullable
+    Events timingOut() {
+        Events failing = waits.failing();
+        return failing != null && failing.failure().kind().equals("CallTimeoutException") ? failing : null;
+    }
+
+    /** Each timeout starts a new call, so a hang can show only in the age of an event that no backlog has delayed. */
+    private boolean hasLateEventInLongCall() {
+        return !calls().expected()
+                && calls().elapsed().compareTo(LONG_CALL) >= 0
+                && lag.compareTo(NOTICEABLE) < 0
+                && age().compareTo(OverviewQuery.MAX_LAG) > 0;
     }
 
     /** Such a failure uses no attempt, so its event never reaches the quarantine. */

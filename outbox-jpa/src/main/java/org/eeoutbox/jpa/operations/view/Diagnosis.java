@@ -39,7 +39,7 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
             case PAUSED -> state == State.PAUSED;
             case EXTERNAL -> state == State.EXTERNAL;
             case CONSUMER_STOPPED -> own.calls().stopped() != null;
-            case CALLS_HANG -> own.calls().hangs();
+            case CALLS_HANG -> own.callsHang();
             case BACKLOG -> own.hasBacklog() && !undecided;
             case REQUESTED_WAIT -> events(cause) != null && (state == State.LAGGING || own.quarantine() == null);
             case RETRYING -> events(cause) != null || state != State.OK;
@@ -58,6 +58,7 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
     @Nullable
     Events events(Cause cause) {
         return switch (cause) {
+            case CALLS_HANG -> own.timingOut();
             case TABLES_FAIL -> own.failedByTables();
             case ORDER_GAP -> parkedFor().isPresent() ? gap() : null;
             case CIRCUIT_OPEN -> own.waiting(RequestedWaits.CIRCUIT_OPEN);

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations.view;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.eeoutbox.internal.consumer.ParkingChannel;
@@ -28,8 +29,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
             case PAUSED -> paused(requireNonNull(own.pause()));
             case EXTERNAL -> "An external reader publishes this channel.";
             case CONSUMER_STOPPED -> requireNonNull(own.calls().stopped());
-            case CALLS_HANG ->
-                "Calls hang: " + call() + ". Restore what it waits for; OUTBOX-332 in the log names the line.";
+            case CALLS_HANG -> hang();
             case TABLES_FAIL ->
                 "The outbox's tables keep failing for " + counted()
                         + ". Look for a database session that holds an inbox key, and end it.";
@@ -37,10 +37,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
             case CIRCUIT_OPEN ->
                 "Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls, unless their errors blame the events.";
             case BACKLOG -> LogText.of(own.age()) + " behind" + backlog();
-            case KEEPS_FAILING ->
-                counted() + (events().count() == 1 ? " keeps" : " keep") + " failing" + exception(" with ") + ", "
-                        + events().failure().attempts() + " times so far. Fix the cause, or repair, skip or discard "
-                        + them() + ".";
+            case KEEPS_FAILING -> keepsFailing();
             case UNKNOWN_TYPE ->
                 "No running deployment knows the type of " + counted() + ", such as '"
                         + events().example().type() + "'. Deploy its consumer, or discard " + them() + ".";
@@ -90,6 +87,31 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
         return (pause.consumer() == null ? "Paused at " : "The consumer '" + pause.consumer() + "' was paused at ")
                 + pause.since().truncatedTo(ChronoUnit.SECONDS)
                 + (pause.actor() == null ? "." : " by " + pause.actor() + ": " + pause.reason());
+    }
+
+    private String hang() {
+        ChannelFacts own = row.own();
+        if (own.calls().hangs()) {
+            return "Calls hang: " + call() + ". Restore what it waits for; OUTBOX-332 in the log names the line.";
+        }
+        if (own.timingOut() != null) {
+            Duration age = Duration.between(events().example().occurredAt(), own.now());
+            return "Calls hang: they keep exceeding their timeout, and an event is " + LogText.of(age)
+                    + " old. Restore what they wait for; OUTBOX-332 in the log names the line.";
+        }
+        return "Calls are slow or hang: " + call() + ", and an event is " + LogText.of(own.age())
+                + " old. Check what it waits for.";
+    }
+
+    /** Several events may all be sound, as in an outage, so the row does not suggest discarding them. */
+    private String keepsFailing() {
+        String times = events().failure().attempts() + " times so far. ";
+        if (events().count() == 1) {
+            return "1 event keeps failing" + exception(" with ") + ", " + times
+                    + "Fix the cause, or repair, skip or discard it.";
+        }
+        return counted() + " keep failing" + exception(", such as with ") + ", up to " + times
+                + "Fix the cause; they are retried automatically.";
     }
 
     private String gap() {
