@@ -74,7 +74,11 @@ class EncryptedRepairTest extends EmbeddedConsole {
     @Test
     void theLastCommandEndsTheDelayOfAnEventThatIsStillRetried(@TempDir Path directory) throws IOException {
         TABLES.postpone("retry", "IllegalArgumentException");
-        TABLES.sql("UPDATE outbox_waiting SET attempts = 7 WHERE id = ?", Tables.POISON);
+        TABLES.sql(
+                "UPDATE outbox_waiting SET attempts = 7, content_type = ?, payload = ? WHERE id = ?",
+                AesGcmProtector.CONTENT_TYPE,
+                ciphertext,
+                Tables.POISON);
         Reply page = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
         List<String> commands = page.html().select("ol pre").eachText();
         assertThat(commands).hasSize(4);
