@@ -141,7 +141,7 @@ public interface OutboxOperations {
     /**
      * Sends an event that was given up, with as many attempts as a new one. If its aggregate stands at it, the events
      * behind it follow once it is published; if the aggregate has gone on without it, it leaves late, on its own.
-     * An event that has failed and awaits a retry is retried now, and keeps its attempts.
+     * An event that has failed and awaits a retry is retried now, with all its attempts again.
      *
      * @param id the event
      * @param intent why

@@ -357,13 +357,13 @@ abstract class OperationsContract {
     }
 
     @Test
-    void republishingAnEventThatIsStillRetriedEndsItsDelay() throws SQLException {
+    void republishingAnEventThatIsStillRetriedRestartsItsAttempts() throws SQLException {
         Event event = tables.retry(Event.of("a", 2), LATER, 7);
         tables.block(event, 1, true);
 
         assertThat(operations.republish(event.id(), WHY).done()).isTrue();
 
-        assertThat(waiting()).containsExactly(event.id() + " retry 7");
+        assertThat(waiting()).containsExactly(event.id() + " retry 0");
         assertThat(operations.release(aggregate("a"), WHY).explanation()).contains("is already due");
     }
 

@@ -32,11 +32,11 @@ public final class EventActions {
 
     private EventActions() {}
 
-    /** Retries a quarantined event, or ends the delay of one that is still being retried. */
+    /** Gives a quarantined event, or one that awaits a retry, all its attempts again, beginning now. */
     public static Decision republish(Session session, UUID id) throws SQLException {
         LocatedEvent row = locked(session, id);
         if (row != null && awaitsRetry(row.info())) {
-            session.transitions(row.shardId()).makeDue(id);
+            session.transitions(row.shardId()).restartAttempts(id);
             String soon = session.soon(row.aggregate().channel());
             return Decision.done(row, Audit.subject(session, row.aggregate(), id) + " will be retried " + soon + ".");
         }

@@ -289,6 +289,12 @@ public final class Transitions {
         return sql.update(update, id) > 0;
     }
 
+    /** Makes a waiting event due with all its attempts, as {@link #requeue} does for a quarantined one. */
+    public void restartAttempts(UUID id) throws SQLException {
+        sql.update("UPDATE outbox_waiting SET attempts = 0 WHERE id = ?", id);
+        makeDue(id);
+    }
+
     /** Deletes a quarantined or waiting event. */
     public void discard(UUID id, EventState state) throws SQLException {
         dialect.delete(sql, state == EventState.QUARANTINED ? QUARANTINE : WAITING, Fragment.of("id = ?", id));
