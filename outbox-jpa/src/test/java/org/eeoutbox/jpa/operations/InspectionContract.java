@@ -83,7 +83,8 @@ abstract class InspectionContract extends PendingContract {
 
         assertThat(shipping.state()).isEqualTo(State.LAGGING);
         assertThat(shipping.reason()).matches("Its channel 'orders' is .* behind; see that row.");
-        assertThat(orders().reason()).isEqualTo("Billing.on has been running for 9 s.");
+        assertThat(orders().state()).isEqualTo(State.DEGRADED);
+        assertThat(orders().reason()).startsWith("Calls are slow or hang: Billing.on has been running for 9 s, and");
     }
 
     @Test
