@@ -20,7 +20,7 @@ import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.LogText;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
@@ -181,11 +181,11 @@ public class ChannelDeployment {
         // The kit cannot know which connector the server will use.
         plan.notices().stream()
                 .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
-                .forEach(Notice::log);
+                .forEach(PendingLogMessage::log);
         ignoredKeys = new KeyChecks(facts).report(plan, connects);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
-            Notice.of(
+            PendingLogMessage.of(
                             ConsumerLog.SUMMARY,
                             new ConfigReader(facts.config())
                                     .get(Setting.DEFAULTS)

@@ -17,7 +17,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelPlan.Outgoing;
 import org.eeoutbox.relay.channel.ChannelPlan.Transport;
@@ -52,7 +52,7 @@ final class ChannelPlanner {
     /** Before any bean exists. What is wrong is returned among the plan's problems. */
     DeploymentPlan plan() {
         Map<String, ChannelPlan> channels = new TreeMap<>();
-        List<Notice> notices = new ArrayList<>();
+        List<PendingLogMessage> notices = new ArrayList<>();
         List<OutboxConfigurationException> problems = new ArrayList<>();
         RelayMode mode = RelayMode.POLLING;
         Optional<RelaySettings> relay = Optional.empty();
@@ -61,14 +61,14 @@ final class ChannelPlanner {
             Set<String> ofOutbox = outboxChannels();
             if (mode != RelayMode.POLLING) {
                 ofOutbox.removeAll(facts.users().keySet());
-                notices.add(Notice.of(mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL));
+                notices.add(PendingLogMessage.of(mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL));
             }
             planEach(facts.consumers().channels(), channels, plan -> withConsumers(plan, ofOutbox));
             // A consumer that names the wrong channel would also make the right one seem to lack a connector.
             if (mode == RelayMode.POLLING && problemsOf(channels).findAny().isEmpty()) {
                 for (String channel : consumers.onlyConsumed(consumersOf(channels))) {
                     if (ofOutbox.remove(channel)) {
-                        notices.add(Notice.of(ConsumerLog.ONLY_CONSUMED, channel));
+                        notices.add(PendingLogMessage.of(ConsumerLog.ONLY_CONSUMED, channel));
                     }
                 }
                 unfed.withoutApi(ofOutbox).ifPresent(problems::add);
@@ -153,7 +153,7 @@ final class ChannelPlanner {
             channels.put(plan.channel(), early.channel(plan.channel()).with(consumers.refine(plan, late.maps())));
         }
         consumers.checkNames(consumersOf(channels));
-        List<Notice> notices = new ArrayList<>(early.notices());
+        List<PendingLogMessage> notices = new ArrayList<>(early.notices());
         notices.addAll(consumers.notices(consumersOf(channels), early.relay().isPresent()));
         // Only with Quarkus's messaging does a channel without a 'connector' usually read from a broker.
         if (facts.messaging().implemented() && facts.messaging().ownConnectorsOnly()) {

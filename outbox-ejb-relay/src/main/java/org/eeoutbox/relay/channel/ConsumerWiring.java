@@ -14,8 +14,8 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.connector.Rebalances;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
@@ -75,7 +75,7 @@ public final class ConsumerWiring {
         Parking parking = parks ? bean.get() : null;
         DeliveryEngine engine = new DeliveryEngine(
                 registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock);
-        engine.watchRollouts(() -> beans.select(Rollouts.class).get());
+        engine.watchRollouts(() -> beans.select(MissedEvents.class).get());
         return Optional.of(engine);
     }
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.IncomingChannel;
 import org.eeoutbox.spi.RelayMode;
@@ -27,7 +27,7 @@ record DeploymentPlan(
         RelayMode mode,
         Map<String, ChannelPlan> channels,
         Optional<RelaySettings> relay,
-        List<Notice> notices,
+        List<PendingLogMessage> notices,
         List<OutboxConfigurationException> problems) {
 
     DeploymentPlan {

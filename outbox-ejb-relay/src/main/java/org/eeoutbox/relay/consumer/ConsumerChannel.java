@@ -12,7 +12,7 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Rollouts;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.jspecify.annotations.Nullable;
@@ -87,16 +87,16 @@ public final class ConsumerChannel {
      *
      * @param relayed whether this node's relay has the channel
      */
-    public List<Rollouts.Interest> interests(boolean relayed) {
+    public List<MissedEvents.Interest> interests(boolean relayed) {
         boolean reads = isLocal() ? relayed : plan.subscription().isPresent();
         if (view || !reads) {
             return List.of();
         }
-        Rollouts.Transport transport =
+        MissedEvents.Transport transport =
                 switch (plan.source()) {
-                    case LOCAL -> Rollouts.Transport.LOCAL;
-                    case LOOPBACK -> relayed ? Rollouts.Transport.LOOPBACK : Rollouts.Transport.BROKER;
-                    case CONNECTOR -> Rollouts.Transport.BROKER;
+                    case LOCAL -> MissedEvents.Transport.LOCAL;
+                    case LOOPBACK -> relayed ? MissedEvents.Transport.LOOPBACK : MissedEvents.Transport.BROKER;
+                    case CONNECTOR -> MissedEvents.Transport.BROKER;
                 };
         return consumers.stream()
                 .flatMap(each -> each.interests(transport).stream())

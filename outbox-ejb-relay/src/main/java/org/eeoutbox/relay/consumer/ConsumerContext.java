@@ -18,7 +18,7 @@ import org.eeoutbox.spi.Upcaster;
 /** What every call needs of the application: its beans, the inbox, and how to decode payloads and redact failures. Thread-safe. */
 record ConsumerContext(
         BeanManager beans,
-        Requests requests,
+        RequestContexts requests,
         ConsumerSupport support,
         PayloadDecoder decoder,
         Redaction redaction,
@@ -29,7 +29,7 @@ record ConsumerContext(
             throw new OutboxConfigurationException("Typed consumers need outbox-jpa. Add it to the application.");
         }
         ConsumerSupport support = beans.select(ConsumerSupport.class).get();
-        Requests requests = new Requests(beans);
+        RequestContexts requests = new RequestContexts(beans);
         List<PayloadProtector> protectors = Stream.concat(
                         beans.select(PayloadProtector.class).stream(), AesGcmProtector.of(config).stream())
                 .toList();

@@ -23,7 +23,7 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.Channels;
@@ -264,16 +264,16 @@ public final class ConsumerPlanner {
      * Warns of the local channels for which the application fires nothing. An {@code Event<Object>} can fire any class, so beside one
      * it takes a key of the incoming channel to show that a broker was meant.
      */
-    public List<Notice> neverFired(List<ConsumerPlan> plans) {
+    public List<PendingLogMessage> neverFired(List<ConsumerPlan> plans) {
         Set<String> fired = new TreeSet<>(Channels.configured(config));
         facts.fired().forEach(each -> fired.add(channelOf(each.marked())));
-        List<Notice> notices = new ArrayList<>();
+        List<PendingLogMessage> notices = new ArrayList<>();
         for (ConsumerPlan plan : plans) {
             String channel = plan.channel();
             ChannelProperties incoming = reader.incoming(channel);
             boolean hasKeys = incoming.keys().stream().anyMatch(key -> !isVariableOfAnother(key, channel));
             if (plan.source() == Source.LOCAL && !fired.contains(channel) && (hasKeys || !facts.firesAnyClass())) {
-                notices.add(Notice.of(ConsumerLog.NEVER_FIRED, channel, incoming.prefix()));
+                notices.add(PendingLogMessage.of(ConsumerLog.NEVER_FIRED, channel, incoming.prefix()));
             }
         }
         return notices;
@@ -297,43 +297,46 @@ public final class ConsumerPlanner {
     }
 
     /** What the log is to say of the refined plans. */
-    public List<Notice> notices(List<ConsumerPlan> plans, boolean relaying) {
-        List<Notice> notices = new ArrayList<>();
+    public List<PendingLogMessage> notices(List<ConsumerPlan> plans, boolean relaying) {
+        List<PendingLogMessage> notices = new ArrayList<>();
         for (ConsumerPlan plan : plans) {
             notices.addAll(plan.incoming()
                     .map(incoming -> notices(plan.channel(), incoming.properties()))
-                    .orElseGet(() -> List.of(Notice.of(
+                    .orElseGet(() -> List.of(PendingLogMessage.of(
                             relaying ? ConsumerLog.ROUTE : ConsumerLog.NO_SOURCE,
                             plan.channel(),
                             "by local delivery"))));
             plan.subscription().stream()
                     .flatMap(incoming -> incoming.warnings().stream())
-                    .forEach(text -> notices.add(Notice.of(ConsumerLog.CONNECTOR_WARNING, plan.channel(), text)));
+                    .forEach(text ->
+                            notices.add(PendingLogMessage.of(ConsumerLog.CONNECTOR_WARNING, plan.channel(), text)));
             if (!relaying
                     && plan.settings().parks()
                     && plan.subscription().isPresent()
                     && !ConsumerSettings.value(values, Setting.CONSUMER_ON_FAILURE, plan.channel())
                             .isSet()) {
-                notices.add(Notice.of(ConsumerLog.PARKS_WITHOUT_RELAY, plan.channel()));
+                notices.add(PendingLogMessage.of(ConsumerLog.PARKS_WITHOUT_RELAY, plan.channel()));
             }
             if (plan.settings().onFailure() == OnFailure.RETRY
                     && generalOnFailure() == OnFailure.PARK
                     && ConsumerSettings.onFailure(values, plan.channel()).isEmpty()) {
                 plan.subscription()
                         .flatMap(incoming -> whyNotParked(plan.channel(), incoming))
-                        .ifPresent(reason -> notices.add(Notice.of(ConsumerLog.NOT_PARKED, plan.channel(), reason)));
+                        .ifPresent(reason ->
+                                notices.add(PendingLogMessage.of(ConsumerLog.NOT_PARKED, plan.channel(), reason)));
             }
         }
         return notices;
     }
 
-    private List<Notice> notices(String channel, ChannelProperties source) {
-        List<Notice> notices = new ArrayList<>();
+    private List<PendingLogMessage> notices(String channel, ChannelProperties source) {
+        List<PendingLogMessage> notices = new ArrayList<>();
         String from = "from '" + source.prefix() + "*'"
                 + source.value("group.id")
                         .map(group -> ", in the group '" + group + "'")
                         .orElse("");
-        notices.add(Notice.of(ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
+        notices.add(PendingLogMessage.of(
+                ConsumerLog.ROUTE, channel, source.isEnabled() ? from : from + ", which is disabled"));
         notices.addAll(new DerivedNames(facts, config).advice(channel, source));
         return notices;
     }

@@ -9,7 +9,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 
 /** Finds the Kafka groups, RabbitMQ queues and JMS subscriptions that are named after their consumers, and so change with them. */
 record DerivedNames(ConsumerFacts facts, Config config) {
@@ -19,17 +19,18 @@ record DerivedNames(ConsumerFacts facts, Config config) {
     private static final String SUBSCRIPTION = "subscription";
 
     /** The advice to pin a channel's name, if that is derived. */
-    List<Notice> advice(String channel, ChannelProperties source) {
+    List<PendingLogMessage> advice(String channel, ChannelProperties source) {
         boolean afterClass = facts.groupName(channel).isEmpty();
-        List<Notice> notices = new ArrayList<>();
+        List<PendingLogMessage> notices = new ArrayList<>();
         for (String attribute : derivedAttributes(source)) {
             if (attribute.equals(GROUP)) {
                 ConsumerLog message = afterClass ? ConsumerLog.DERIVED_GROUP : ConsumerLog.UNPINNED_GROUP;
-                notices.add(Notice.of(message, channel, source.prefix(), facts.group(channel)));
+                notices.add(PendingLogMessage.of(message, channel, source.prefix(), facts.group(channel)));
             } else {
                 ConsumerLog message = afterClass ? ConsumerLog.DERIVED_QUEUE : ConsumerLog.UNPINNED_QUEUE;
                 String kind = attribute.equals(QUEUE) ? "queue" : SUBSCRIPTION;
-                notices.add(Notice.of(message, kind, channel, source.prefix() + attribute, facts.group(channel)));
+                notices.add(PendingLogMessage.of(
+                        message, kind, channel, source.prefix() + attribute, facts.group(channel)));
             }
         }
         return notices;

@@ -9,7 +9,7 @@ import org.eeoutbox.spi.Tenants;
  * Enters a tenant through the application's {@link Tenants#runAs}. The request context is activated first, so that
  * {@code runAs} can set a request-scoped bean which the work then sees.
  */
-record RunAs(Tenants tenants, Requests requests, String tenant) implements TenantScope {
+record RunAs(Tenants tenants, RequestContexts requests, String tenant) implements TenantScope {
 
     @Override
     public <T, E extends Exception> T call(Work<T, E> work) throws E {

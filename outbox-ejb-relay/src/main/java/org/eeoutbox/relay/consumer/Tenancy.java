@@ -21,15 +21,15 @@ public final class Tenancy {
 
     private final Tenants tenants;
     private final Stores stores;
-    private final Requests requests;
+    private final RequestContexts requests;
 
-    private Tenancy(Tenants tenants, Stores stores, Requests requests) {
+    private Tenancy(Tenants tenants, Stores stores, RequestContexts requests) {
         this.tenants = tenants;
         this.stores = stores;
         this.requests = requests;
     }
 
-    static Optional<Tenancy> of(Instance<Object> beans, Requests requests) {
+    static Optional<Tenancy> of(Instance<Object> beans, RequestContexts requests) {
         return beans.select(Stores.class).stream()
                 .findFirst()
                 .flatMap(stores -> stores.tenants().map(tenants -> new Tenancy(tenants, stores, requests)));

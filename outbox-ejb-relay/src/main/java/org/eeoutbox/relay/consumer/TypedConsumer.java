@@ -10,7 +10,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Rollouts;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 
@@ -111,14 +111,14 @@ public final class TypedConsumer {
     }
 
     /** The event types that it takes, as other nodes are told them. */
-    public List<Rollouts.Interest> interests(Rollouts.Transport transport) {
+    public List<MissedEvents.Interest> interests(MissedEvents.Transport transport) {
         boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
         Set<String> classNames = new HashSet<>();
         methods.forEach(each -> classNames.add(each.consumer().beanClass().getSimpleName()));
         channel.consumers().forEach(each -> classNames.remove(each.name()));
-        return types().orElse(Set.of(Rollouts.ANY_TYPE)).stream()
-                .map(type -> new Rollouts.Interest(
-                        new Rollouts.Events(channel.name(), type), name, once, transport, Set.copyOf(classNames)))
+        return types().orElse(Set.of(MissedEvents.ANY_TYPE)).stream()
+                .map(type -> new MissedEvents.Interest(
+                        new MissedEvents.Events(channel.name(), type), name, once, transport, Set.copyOf(classNames)))
                 .toList();
     }
 

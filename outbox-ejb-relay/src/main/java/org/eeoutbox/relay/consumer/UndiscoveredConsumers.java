@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
@@ -45,7 +45,7 @@ public final class UndiscoveredConsumers {
     }
 
     /** Once all beans are known: a warning for each such class. */
-    public synchronized List<Notice> notices() {
+    public synchronized List<PendingLogMessage> notices() {
         Map<String, ArchiveClasses> archives = new TreeMap<>();
         consumers.stream()
                 .flatMap(consumer -> ArchiveClasses.of(consumer).stream())
@@ -54,7 +54,10 @@ public final class UndiscoveredConsumers {
                 .flatMap(archive -> candidates(archive).stream())
                 .filter(type -> consumers.stream().noneMatch(type::isAssignableFrom))
                 .sorted(Comparator.comparing(Class::getName))
-                .flatMap(type -> mistake(type).map(text -> Notice.of(RelayLog.NO_BEAN, type.getName(), text)).stream())
+                .flatMap(type ->
+                        mistake(type)
+                                .map(text -> PendingLogMessage.of(RelayLog.NO_BEAN, type.getName(), text))
+                                .stream())
                 .toList();
     }
 

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.internal.tenant.Store;
@@ -34,9 +34,9 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.batch.BatchDelivery;
 import org.eeoutbox.relay.delivery.broker.ChannelSubscriber;
+import org.eeoutbox.relay.delivery.call.CallFailureClassifier;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.crash.CrashGuard;
 import org.eeoutbox.relay.delivery.crash.NodeRecord;
@@ -89,7 +89,7 @@ public final class DeliveryEngine {
     private final Pauses pauses;
     private final NodeRecord record;
     private final Set<String> relayed;
-    private volatile Optional<RolloutWatch> rollout = Optional.empty();
+    private volatile Optional<MissedEventsMonitor> rollout = Optional.empty();
     private volatile boolean stopping;
 
     /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
@@ -107,7 +107,8 @@ public final class DeliveryEngine {
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
         CrashGuard crashes = new CrashGuard(record, this::eventName);
-        Judge judge = new Judge(registry, routes, () -> stopping, /* repeats= */ true, crashes);
+        CallFailureClassifier judge =
+                new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
@@ -152,7 +153,7 @@ public final class DeliveryEngine {
     public void refresh() {
         if (pauses.refresh(clock.getAsLong())) {
             record.refresh();
-            rollout.ifPresent(RolloutWatch::checkIfDue);
+            rollout.ifPresent(MissedEventsMonitor::checkIfDue);
         }
     }
 
@@ -249,12 +250,12 @@ public final class DeliveryEngine {
     }
 
     /** Reports the events that consumers miss in a rolling release. Call it before the start. The table is asked for once the store answers. */
-    public void watchRollouts(Supplier<Rollouts> table) {
-        List<Rollouts.Interest> own = registry.channels().stream()
+    public void watchRollouts(Supplier<MissedEvents> table) {
+        List<MissedEvents.Interest> own = registry.channels().stream()
                 .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
                 .toList();
         if (!own.isEmpty()) {
-            RolloutWatch watch = new RolloutWatch(table, own, clock);
+            MissedEventsMonitor watch = new MissedEventsMonitor(table, own, clock);
             observe(watch);
             rollout = Optional.of(watch);
         }
@@ -359,7 +360,7 @@ public final class DeliveryEngine {
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
             record.stop();
             if (!grace.isZero()) {
-                rollout.ifPresent(RolloutWatch::finish);
+                rollout.ifPresent(MissedEventsMonitor::finish);
             }
             registry.channels().forEach(ConsumerChannel::close);
         }

@@ -10,8 +10,8 @@ import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /** The channels in which a node's consumers have parked under their former names. Filled at the start, and then thread-safe. */
@@ -26,7 +26,7 @@ final class FormerChannels {
     Map<String, LocalDestination.Consumers> add(ChannelDeliveries events, DeliveryEngine.Defaults defaults) {
         Map<String, List<Heir>> added = new HashMap<>();
         for (Recipient consumer : events.recipients()) {
-            Hold hold = consumer.hold();
+            ConsumerParking hold = consumer.hold();
             for (FormerQueue queue : hold == null ? List.<FormerQueue>of() : hold.former()) {
                 added.computeIfAbsent(queue.hold().channel(), channel -> new ArrayList<>())
                         .add(new Heir(consumer, queue));

@@ -16,7 +16,7 @@ import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.EventNames;
-import org.eeoutbox.relay.consumer.Requests;
+import org.eeoutbox.relay.consumer.RequestContexts;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.engine.Destinations;
@@ -43,7 +43,7 @@ public final class OwnTenants {
     private final Destinations destinations;
     private final Store store;
     private final Stores stores;
-    private final Requests requests;
+    private final RequestContexts requests;
     private final EventNames names;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final LongSupplier clock;
@@ -57,7 +57,7 @@ public final class OwnTenants {
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
         this.stores = beans.select(Stores.class).get();
-        this.requests = new Requests(beans);
+        this.requests = new RequestContexts(beans);
     }
 
     /** Adds the check to a store's destinations. Does not block. */

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +111,7 @@ public class HookExtension implements Extension {
         if (unfinished.isEmpty() || !isStillStarting()) {
             return false;
         }
-        Notice.of(ConsumerLog.SLOW_STARTUP, unfinished).log();
+        PendingLogMessage.of(ConsumerLog.SLOW_STARTUP, unfinished).log();
         return true;
     }
 

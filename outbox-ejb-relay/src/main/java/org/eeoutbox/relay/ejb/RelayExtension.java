@@ -12,7 +12,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.host.HostLoaders;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.RelayMode;
@@ -70,7 +70,7 @@ public class RelayExtension implements Extension {
     void check(@Observes AfterBeanDiscovery discovery) {
         // Not in the test kit, where each test chooses its beans.
         if (outboxes.contains(OWN)) {
-            undiscovered.notices().forEach(Notice::log);
+            undiscovered.notices().forEach(PendingLogMessage::log);
         }
         if (HostLoaders.of(RelayExtension.class).isPresent()
                 && RelayExtension.class.getResource("WarRelay.class") != null) {

@@ -22,7 +22,7 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.EventNames;
-import org.eeoutbox.relay.Recoveries;
+import org.eeoutbox.relay.RecoveryLog;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RelayListener;
@@ -51,7 +51,7 @@ final class LoggingListener implements RelayListener {
     private final LogLimiter limiter;
     private final UnaryOperator<LogMessage> named;
     private final EventNames names;
-    private final Recoveries recoveries;
+    private final RecoveryLog recoveries;
     private final Map<String, Outage> outages = new ConcurrentHashMap<>();
 
     LoggingListener(LongSupplier nanoClock, EventNames names) {
@@ -68,7 +68,7 @@ final class LoggingListener implements RelayListener {
         this.names = names;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
-        this.recoveries = new Recoveries(named.apply(Recoveries.RECOVERED), limiter);
+        this.recoveries = new RecoveryLog(named.apply(RecoveryLog.RECOVERED), limiter);
     }
 
     /** Returns whether the message was logged. */

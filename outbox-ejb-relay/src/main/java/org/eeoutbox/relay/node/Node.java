@@ -45,7 +45,7 @@ public final class Node {
     private final Optional<Publishing> publishing;
 
     /** Decides when to poll next: the outbox table, or an external reader's slot. */
-    private final Pace pace;
+    private final HeartbeatPolling pace;
 
     private final Optional<NodeMetrics> metrics;
     private final Cleanup cleaning = new Cleanup();
@@ -77,7 +77,7 @@ public final class Node {
                 relaying.map(RelaySettings::stopGrace).orElse(DEFAULT_GRACE));
         stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::cleanListed, runtime);
         publishing = relaying.map(any -> new Publishing(parts, host, stores, delivery));
-        pace = publishing.map(Publishing::pace).orElseGet(() -> new Pace(host::nanoTime));
+        pace = publishing.map(Publishing::pace).orElseGet(() -> new HeartbeatPolling(host::nanoTime));
         metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers);
     }
 

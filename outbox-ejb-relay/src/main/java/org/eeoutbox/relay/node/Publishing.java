@@ -51,7 +51,7 @@ final class Publishing {
     private final Figures figures;
     private final Vitals vitals;
     private final RecentActivity activity;
-    private final Pace pace;
+    private final HeartbeatPolling pace;
     private final UnservedEvents unserved;
 
     Publishing(NodeParts parts, Host host, StoreRunner stores, Optional<DeliveryEngine> delivery) {
@@ -73,7 +73,7 @@ final class Publishing {
         vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, details, surroundings);
         vitals.include(stores::trouble);
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
-        pace = new Pace(host::nanoTime);
+        pace = new HeartbeatPolling(host::nanoTime);
         unserved =
                 new UnservedEvents(parts.stores().orElse(null), plan.channels(), settings.heartbeat(), host::nanoTime);
     }
@@ -225,7 +225,7 @@ final class Publishing {
         return figures;
     }
 
-    Pace pace() {
+    HeartbeatPolling pace() {
         return pace;
     }
 

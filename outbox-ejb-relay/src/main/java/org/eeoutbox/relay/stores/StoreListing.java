@@ -19,7 +19,7 @@ final class StoreListing {
     private final Supplier<List<Store>> source;
     private final StoreRuntime runtime;
     private volatile List<Store> stores = List.of();
-    private volatile Chore reading = Chore.NONE;
+    private volatile BackgroundTask reading = BackgroundTask.NONE;
     private volatile boolean hurried;
     private long readAt;
     private boolean warned;
@@ -35,7 +35,7 @@ final class StoreListing {
         return stores;
     }
 
-    Chore chore() {
+    BackgroundTask chore() {
         return reading;
     }
 
@@ -53,7 +53,7 @@ final class StoreListing {
             hurried = false;
             warned = false;
             readAt = now;
-            reading = Chore.start(runtime, () -> stores = source.get(), read);
+            reading = BackgroundTask.start(runtime, () -> stores = source.get(), read);
         }
     }
 }

@@ -60,10 +60,10 @@ public final class StoreRunner {
     private final StoreRuntime runtime;
     private final LogLimiter errors;
     private final Map<String, SupervisedStore> stores = new ConcurrentSkipListMap<>();
-    private final List<Removal> removals = new CopyOnWriteArrayList<>();
+    private final List<StoreRemoval> removals = new CopyOnWriteArrayList<>();
     private final Semaphore bell = new Semaphore(0);
     private volatile Optional<StoreRelay> first = Optional.empty();
-    private volatile Chore supervisor = Chore.NONE;
+    private volatile BackgroundTask supervisor = BackgroundTask.NONE;
     private volatile boolean stopping;
     private List<Store> served = List.of();
 
@@ -88,10 +88,10 @@ public final class StoreRunner {
      * @throws org.eeoutbox.OutboxConfigurationException if the default store's tables do not fit; nothing is started then
      */
     public void start(Optional<StoreRelays> relays) {
-        first = relays.map(parts -> StoreRelay.first(parts, work -> Chore.start(runtime, work, () -> {})));
+        first = relays.map(parts -> StoreRelay.first(parts, work -> BackgroundTask.start(runtime, work, () -> {})));
         first.ifPresent(relay -> relay.engine().start());
         if (listsStores) {
-            supervisor = Chore.start(runtime, this::run, () -> {});
+            supervisor = BackgroundTask.start(runtime, this::run, () -> {});
         }
     }
 
@@ -143,7 +143,7 @@ public final class StoreRunner {
         Map<String, Store> byName = listed.stream().collect(Collectors.toMap(Store::name, store -> store));
         stores.forEach((name, known) -> {
             if (!known.store().equals(byName.get(name))) {
-                removals.add(new Removal(known, runtime));
+                removals.add(new StoreRemoval(known, runtime));
                 stores.remove(name);
             }
         });
@@ -267,10 +267,10 @@ public final class StoreRunner {
     public void stop(Duration grace) {
         stopping = true;
         bell.release();
-        Chore.stop(List.of(supervisor));
+        BackgroundTask.stop(List.of(supervisor));
         Collection<SupervisedStore> all = new ArrayList<>(stores.values());
-        List<Chore> chores = new ArrayList<>(List.of(listing.chore()));
-        for (Removal removal : removals) {
+        List<BackgroundTask> chores = new ArrayList<>(List.of(listing.chore()));
+        for (StoreRemoval removal : removals) {
             all.add(removal.store());
             chores.add(removal.chore());
         }
@@ -281,6 +281,6 @@ public final class StoreRunner {
             chores.addAll(store.chores());
         }
         Relay.stop(engines, grace);
-        Chore.stop(chores);
+        BackgroundTask.stop(chores);
     }
 }

@@ -39,9 +39,9 @@ final class SupervisedStore {
     private volatile boolean checked;
     private volatile boolean retentionDue;
     private volatile long cleanedAt;
-    private volatile Chore poll = Chore.NONE;
-    private volatile Chore abandonedPoll = Chore.NONE;
-    private volatile Chore retention = Chore.NONE;
+    private volatile BackgroundTask poll = BackgroundTask.NONE;
+    private volatile BackgroundTask abandonedPoll = BackgroundTask.NONE;
+    private volatile BackgroundTask retention = BackgroundTask.NONE;
 
     /** The relay is empty on a node that only stores events. */
     SupervisedStore(Store store, Optional<StoreRelay> relay, StoreRuntime runtime) {
@@ -108,7 +108,7 @@ final class SupervisedStore {
             condition.hangs(UNRESPONSIVE);
             if (poll.isOlderThan(ABANDONED, now) && !abandonedPoll.isRunning()) {
                 abandonedPoll = poll;
-                poll = Chore.NONE;
+                poll = BackgroundTask.NONE;
             }
         }
     }
@@ -122,12 +122,12 @@ final class SupervisedStore {
         return poll.isRunning() ? -1 : schedule.overdue(now, idleInterval);
     }
 
-    Chore currentPoll() {
+    BackgroundTask currentPoll() {
         return poll;
     }
 
     void startPoll(Runnable ended) {
-        poll = Chore.start(runtime, this::poll, ended);
+        poll = BackgroundTask.start(runtime, this::poll, ended);
     }
 
     private void poll() {
@@ -167,14 +167,14 @@ final class SupervisedStore {
         return cleanedAt;
     }
 
-    Chore currentRetention() {
+    BackgroundTask currentRetention() {
         return retention;
     }
 
     void startRetention(Consumer<Store> work, Runnable ended) {
         cleanedAt = runtime.now();
         retentionDue = false;
-        retention = Chore.start(runtime, () -> clean(work), ended);
+        retention = BackgroundTask.start(runtime, () -> clean(work), ended);
     }
 
     private void clean(Consumer<Store> work) {
@@ -187,7 +187,7 @@ final class SupervisedStore {
         }
     }
 
-    List<Chore> chores() {
+    List<BackgroundTask> chores() {
         return List.of(poll, abandonedPoll, retention);
     }
 }

@@ -49,13 +49,13 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.TestLog;
+import org.eeoutbox.relay.delivery.call.CallFailureClassifier;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
-import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
@@ -341,7 +341,7 @@ class TypedConsumersTest {
                 .findFirst()
                 .orElseThrow();
         Routes routes = new Routes(registry, () -> null, true, System::nanoTime);
-        Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
+        CallFailureClassifier judge = new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
         return new ChannelDeliveries(
                         channel,
                         routes,
@@ -351,7 +351,7 @@ class TypedConsumersTest {
                         CallAdmission.unlimited(System::nanoTime),
                         System::nanoTime)
                 .received(() -> channel.identify(event))
-                .run(Watch.NONE)
+                .run(CallSupervision.NONE)
                 .failure()
                 .map(Failure::cause);
     }

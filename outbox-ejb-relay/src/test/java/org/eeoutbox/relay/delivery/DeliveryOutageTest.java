@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,11 +17,11 @@ class DeliveryOutageTest {
 
     private CallVerdict verdict = CallVerdict.DONE;
     private final Delivery delivery = TestDeliveries.of(
-            TestDeliveries.twoAttempts(Source.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), watch -> verdict);
+            TestDeliveries.twoAttempts(EventOrigin.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), watch -> verdict);
 
     private void failWith(CallVerdict.Kind kind) {
         verdict = new CallVerdict.Failure(kind, "shop.Billing.on", new IllegalStateException());
-        delivery.run(Watch.NONE);
+        delivery.run(CallSupervision.NONE);
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class DeliveryOutageTest {
 
         failWith(CallVerdict.Kind.OUTAGE);
         verdict = CallVerdict.DONE;
-        delivery.run(Watch.NONE);
+        delivery.run(CallSupervision.NONE);
         assertThat(delivery.metOutage()).isFalse();
     }
 }

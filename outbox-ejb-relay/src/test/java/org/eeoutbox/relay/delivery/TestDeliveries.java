@@ -9,18 +9,18 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
-import org.eeoutbox.relay.delivery.schedule.Gate;
+import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
@@ -36,11 +36,11 @@ public final class TestDeliveries {
                 new CallThreads(concurrency, settings.spareThreads(), 0, threads),
                 clock,
                 Batcher.NONE,
-                Gate.OPEN);
+                JobGate.OPEN);
     }
 
     /** Two attempts, with the given delay between them. */
-    public static Rules twoAttempts(Source source, OnFailure onFailure, Duration delay) {
+    public static Rules twoAttempts(EventOrigin source, OnFailure onFailure, Duration delay) {
         RetryPolicy policy = RetryPolicy.of(new RelayConfig.Retry(2, delay, delay.multipliedBy(2)));
         return new Rules(source, onFailure, policy, Math::random);
     }
@@ -50,17 +50,20 @@ public final class TestDeliveries {
     }
 
     /** Applies the real rules to the verdicts of a stand-in for the consumer. */
-    public static Delivery of(Rules rules, Function<Watch, CallVerdict> consumer) {
+    public static Delivery of(Rules rules, Function<CallSupervision, CallVerdict> consumer) {
         return of(rules, consumer, () -> {});
     }
 
-    public static Delivery of(Rules rules, Function<Watch, CallVerdict> consumer, Runnable onSkip) {
+    public static Delivery of(Rules rules, Function<CallSupervision, CallVerdict> consumer, Runnable onSkip) {
         LongSupplier clock = System::nanoTime;
         return new Delivery(
-                new Entry("", rules, 0, clock), List.of(new Entry("billing", rules, 0, clock)), null, clock) {
+                new ConsumerProgress("", rules, 0, clock),
+                List.of(new ConsumerProgress("billing", rules, 0, clock)),
+                null,
+                clock) {
             @Override
-            protected boolean giveTurns(Watch watch) {
-                return !entry("billing").withoutParking(consumer.apply(watch)).is(Action.Type.RELEASE);
+            protected boolean giveTurns(CallSupervision watch) {
+                return !entry("billing").withoutParking(consumer.apply(watch)).is(NextAction.Type.RELEASE);
             }
 
             @Override

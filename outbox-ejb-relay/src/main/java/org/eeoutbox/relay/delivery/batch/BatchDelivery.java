@@ -15,18 +15,18 @@ import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
+import org.eeoutbox.relay.delivery.call.CallFailureClassifier;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,10 @@ public final class BatchDelivery implements Batcher {
      * @param shares each aggregate's jobs, in order
      * @param current is given each transaction when it has begun, and null when it has ended
      */
-    boolean deliver(List<List<Joinable.Share>> shares, Watch watch, Consumer<@Nullable SharedTransaction> current) {
+    boolean deliver(
+            List<List<BatchableTask.Share>> shares,
+            CallSupervision watch,
+            Consumer<@Nullable SharedTransaction> current) {
         Route tenant = shares.stream()
                 .flatMap(List::stream)
                 .findFirst()
@@ -103,7 +106,7 @@ public final class BatchDelivery implements Batcher {
         if (tenant == null) {
             return true;
         }
-        List<List<Member>> lanes =
+        List<List<BatchMember>> lanes =
                 shares.stream().map(lane -> ofTenant(lane, tenant)).toList();
         EmptyQueues queues = new EmptyQueues(() -> lanes.stream()
                 .flatMap(List::stream)
@@ -145,29 +148,29 @@ public final class BatchDelivery implements Batcher {
     }
 
     /** The events of one local aggregate may have derived different tenants. */
-    private static List<Member> ofTenant(List<Joinable.Share> lane, Route tenant) {
-        List<Member> members = new ArrayList<>();
-        for (Joinable.Share share : lane) {
+    private static List<BatchMember> ofTenant(List<BatchableTask.Share> lane, Route tenant) {
+        List<BatchMember> members = new ArrayList<>();
+        for (BatchableTask.Share share : lane) {
             for (Delivery event : share.events()) {
                 if (!Objects.equals(event.tenant(), tenant.owned().tenant())) {
                     return members;
                 }
                 Route route = tenant.with(requireNonNull(event.batchable()), storeOfRow(event));
-                members.add(new Member(event, route, share.revoked()));
+                members.add(new BatchMember(event, route, share.revoked()));
             }
         }
         return members;
     }
 
     private boolean run(ConsumerBatch batch, Consumer<@Nullable SharedTransaction> current) {
-        Judge judge = channel.judge();
+        CallFailureClassifier judge = channel.judge();
         return judge.crashes()
                 .unrecorded(judge::isStopping, () -> batch.run(current))
                 .orElse(false);
     }
 
-    private void add(List<Member> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
-        for (Member each : lane) {
+    private void add(List<BatchMember> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
+        for (BatchMember each : lane) {
             boolean recorded = channel.judge()
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
@@ -177,7 +180,7 @@ public final class BatchDelivery implements Batcher {
         }
     }
 
-    private static boolean mayJoin(Member event, @Nullable Hold hold, EmptyQueues ofBatch) {
+    private static boolean mayJoin(BatchMember event, @Nullable ConsumerParking hold, EmptyQueues ofBatch) {
         LocalRow row = event.delivery().row();
         if (row != null && !row.isClaimed()) {
             return false;

@@ -16,26 +16,26 @@ import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.jspecify.annotations.Nullable;
 
 /** One consumer's calls for several events of one tenant, in one transaction. Used once, by one thread. */
 final class ConsumerBatch {
 
-    private record Selected(Member member, Selection selection) {}
+    private record Selected(BatchMember member, Selection selection) {}
 
     private final Recipient recipient;
     private final TypedConsumer consumer;
     private final ConsumerSupport support;
     private final TenantScope tenant;
-    private final Watch watch;
+    private final CallSupervision watch;
     private final List<Selected> events = new ArrayList<>();
     private Optional<SharedTransaction> shared = Optional.empty();
     private Optional<Throwable> failure = Optional.empty();
     private boolean watchingCommit;
     private boolean withdrawn;
 
-    ConsumerBatch(Recipient recipient, ConsumerSupport support, TenantScope tenant, Watch watch) {
+    ConsumerBatch(Recipient recipient, ConsumerSupport support, TenantScope tenant, CallSupervision watch) {
         this.recipient = recipient;
         this.consumer = recipient.consumer();
         this.support = support;
@@ -44,7 +44,7 @@ final class ConsumerBatch {
     }
 
     /** Adds an event, unless it has to be delivered singly. */
-    boolean add(Member member) {
+    boolean add(BatchMember member) {
         try {
             Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty(), /* free= */ false);
             Selection selection = recipient.select(member.route().event(), tenant, attempt);
@@ -141,7 +141,7 @@ final class ConsumerBatch {
     }
 
     private boolean begin(Call call, ConsumerTurn turn) {
-        return watch.begin(call, turn) == Watch.Admission.GRANTED;
+        return watch.begin(call, turn) == CallSupervision.Admission.GRANTED;
     }
 
     /** Whether an event was taken from the batch, or the batch from its thread. Its other consumers then get no turn. */

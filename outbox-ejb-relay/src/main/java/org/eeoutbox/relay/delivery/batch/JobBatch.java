@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
-import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,28 +34,29 @@ final class JobBatch implements Batcher.Batch {
     }
 
     @Override
-    public Job.Next run(Watch watch) {
+    public DeliveryJob.Next run(CallSupervision watch) {
         List<Runnable> leaves = new ArrayList<>();
         try {
-            List<List<Joinable.Share>> joined =
+            List<List<BatchableTask.Share>> joined =
                     lanes.stream().map(lane -> join(lane, leaves)).toList();
             if (!delivery.deliver(joined, watch, transaction::set)) {
-                return Job.Next.finish(() -> {});
+                return DeliveryJob.Next.finish(() -> {});
             }
             List<Runnable> actions = new ArrayList<>();
             finished = joined.stream().map(lane -> finish(lane, watch, actions)).toList();
             actions.addAll(leaves);
             leaves.clear();
-            return Job.Next.finish(() -> actions.forEach(Runnable::run));
+            return DeliveryJob.Next.finish(() -> actions.forEach(Runnable::run));
         } finally {
             leaves.forEach(Runnable::run);
         }
     }
 
-    private static List<Joinable.Share> join(List<Batcher.Part> lane, List<Runnable> leaves) {
-        List<Joinable.Share> joined = new ArrayList<>();
+    private static List<BatchableTask.Share> join(List<Batcher.Part> lane, List<Runnable> leaves) {
+        List<BatchableTask.Share> joined = new ArrayList<>();
         for (Batcher.Part part : lane) {
-            Joinable.Share share = ((Joinable) part.task()).join(part.events()).orElse(null);
+            BatchableTask.Share share =
+                    ((BatchableTask) part.task()).join(part.events()).orElse(null);
             if (share == null) {
                 break;
             }
@@ -66,9 +67,9 @@ final class JobBatch implements Batcher.Batch {
     }
 
     /** A job with no consumer left makes no call when it runs, and only says how it is acked. */
-    private static int finish(List<Joinable.Share> lane, Watch watch, List<Runnable> actions) {
+    private static int finish(List<BatchableTask.Share> lane, CallSupervision watch, List<Runnable> actions) {
         int count = 0;
-        for (Joinable.Share each : lane) {
+        for (BatchableTask.Share each : lane) {
             Runnable action =
                     each.events().get(0).isDelivered() ? each.task().run(watch).finish() : null;
             if (action == null) {

@@ -18,10 +18,10 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
-import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.route.StoreAffinity;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final JobSource source;
     private final AckWindow window;
     private final TransactionDrain drain = new TransactionDrain();
-    private final Stalls stalls;
+    private final ChannelStalls stalls;
     private final RetryLog log;
     private final Function<Message<?>, @Nullable Assignment> assignments;
     private final LogLimiter limiter;
@@ -97,7 +97,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         this.assignments = assignments;
         this.settings = settings;
         this.consumers = consumers;
-        this.stalls = new Stalls(settings, scheduler.clock(), this::isPaused);
+        this.stalls = new ChannelStalls(settings, scheduler.clock(), this::isPaused);
         this.limiter = new LogLimiter(scheduler.clock());
         this.log = new RetryLog(settings, limiter);
         this.source = scheduler.newBatchSource();
@@ -113,11 +113,11 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
             } catch (RuntimeException | Error e) {
                 ended(e);
             }
-            return Job.Next.finish(() -> {});
+            return DeliveryJob.Next.finish(() -> {});
         });
     }
 
-    public Stalls stalls() {
+    public ChannelStalls stalls() {
         return stalls;
     }
 
@@ -238,7 +238,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     /** The lane that keeps an event in order with the others of its aggregate. One without an aggregate gets its own. */
-    Object laneOf(@Nullable Envelope event, Affinity owner) {
+    Object laneOf(@Nullable Envelope event, StoreAffinity owner) {
         Aggregate aggregate =
                 event == null ? null : Aggregates.of(event.metadata()).orElse(null);
         String tenant = owner.tenant();
@@ -316,7 +316,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
                         settings.channel(),
                         "has stopped delivering. Fix the cause and restart the application");
             }
-            return Job.Next.retryAfter(REPORT_DELAY.toNanos());
+            return DeliveryJob.Next.retryAfter(REPORT_DELAY.toNanos());
         });
     }
 }

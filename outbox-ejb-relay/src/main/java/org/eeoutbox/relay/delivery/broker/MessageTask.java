@@ -13,24 +13,24 @@ import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.relay.consumer.Call;
-import org.eeoutbox.relay.delivery.batch.Joinable;
+import org.eeoutbox.relay.delivery.batch.BatchableTask;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.route.Affinity;
+import org.eeoutbox.relay.delivery.route.StoreAffinity;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
-import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the actions for one message of a connector, until it is acked, nacked or dropped. Its runs follow each other. */
-final class MessageTask implements Joinable, StoreGate.Task {
+final class MessageTask implements BatchableTask, StoreGate.Task {
 
     /** After a stop nothing is retried. The job only has to stay in its lane, so that its successors wait too. */
-    private static final Job.Next STAY =
-            Job.Next.retryAfter(Duration.ofSeconds(30).toNanos());
+    private static final DeliveryJob.Next STAY =
+            DeliveryJob.Next.retryAfter(Duration.ofSeconds(30).toNanos());
 
     private static final String NO_ID = "without id";
 
@@ -71,8 +71,8 @@ final class MessageTask implements Joinable, StoreGate.Task {
 
     /** A revoked message is only dropped, and need not wait for its store. */
     @Override
-    public Affinity affinity() {
-        return assignment.isRevoked() ? Affinity.NONE : delivery;
+    public StoreAffinity affinity() {
+        return assignment.isRevoked() ? StoreAffinity.NONE : delivery;
     }
 
     @Override
@@ -98,7 +98,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
 
     /** A revocation waits for the run, and for the ack or nack that follows it. */
     @Override
-    public Job.Next run(Watch watch) {
+    public DeliveryJob.Next run(CallSupervision watch) {
         if (!assignment.begin()) {
             return drop();
         }
@@ -108,11 +108,11 @@ final class MessageTask implements Joinable, StoreGate.Task {
                 window.failed(slot);
                 return assignment.isRevoked() ? drop() : STAY;
             }
-            Action action = delivery.run(watch.onlyWhile(() -> !assignment.isRevoked()));
-            if (action.is(Action.Type.RELEASE)) {
+            NextAction action = delivery.run(watch.onlyWhile(() -> !assignment.isRevoked()));
+            if (action.is(NextAction.Type.RELEASE)) {
                 return drop();
             }
-            Job.Next next = action.is(Action.Type.ACK) ? ack() : retryOrGiveUp(action);
+            DeliveryJob.Next next = action.is(NextAction.Type.ACK) ? ack() : retryOrGiveUp(action);
             responds = next.finish() != null;
             return responds || !assignment.isRevoked() ? next : drop();
         } finally {
@@ -123,7 +123,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
     }
 
     /** The message stays unacked while it is retried. */
-    private Job.Next retryOrGiveUp(Action action) {
+    private DeliveryJob.Next retryOrGiveUp(NextAction action) {
         Failure failure = action.failure().orElse(null);
         if (failure != null) {
             window.failed(slot);
@@ -133,17 +133,17 @@ final class MessageTask implements Joinable, StoreGate.Task {
                 return STAY;
             }
             if (action.givesUp()) {
-                Job.Next next = action.is(Action.Type.SKIP) ? skip() : nack(failure.cause());
+                DeliveryJob.Next next = action.is(NextAction.Type.SKIP) ? skip() : nack(failure.cause());
                 subscriber.log().givenUp(name(), action, failure);
                 return next;
             }
-            delivery.all().filter(Entry::isOfLatestRun).forEach(this::logRetry);
+            delivery.all().filter(ConsumerProgress::isOfLatestRun).forEach(this::logRetry);
         } else if (subscriber.isPaused()) {
             subscriber.stalls().clear(this);
         } else {
             reportUnparked();
         }
-        return Job.Next.retryAfter(action.delay().toNanos());
+        return DeliveryJob.Next.retryAfter(action.delay().toNanos());
     }
 
     /** A message is postponed for a paused consumer only if it cannot be parked. A stop would wait for it in vain. */
@@ -151,7 +151,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
         for (String consumer : subscriber.pausedConsumers()) {
             if (delivery.entry(consumer)
                     .action()
-                    .filter(last -> last.is(Action.Type.POSTPONE))
+                    .filter(last -> last.is(NextAction.Type.POSTPONE))
                     .isPresent()) {
                 window.failed(slot);
                 subscriber.drain().giveUp();
@@ -160,7 +160,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
         }
     }
 
-    private void logRetry(Entry entry) {
+    private void logRetry(ConsumerProgress entry) {
         entry.action()
                 .filter(action -> !action.givesUp())
                 .ifPresent(action -> action.failure()
@@ -173,12 +173,13 @@ final class MessageTask implements Joinable, StoreGate.Task {
 
     /** Reports the first failure of the latest run, or else a wait that still lasts. */
     private void reportStall() {
-        Stream<Entry> waiting = delivery.all()
-                .filter(each ->
-                        each.action().filter(last -> last.is(Action.Type.WAIT)).isPresent());
-        for (Entry entry : Stream.concat(delivery.all().filter(Entry::isOfLatestRun), waiting)
+        Stream<ConsumerProgress> waiting = delivery.all()
+                .filter(each -> each.action()
+                        .filter(last -> last.is(NextAction.Type.WAIT))
+                        .isPresent());
+        for (ConsumerProgress entry : Stream.concat(delivery.all().filter(ConsumerProgress::isOfLatestRun), waiting)
                 .toList()) {
-            Optional<Failure> failure = entry.action().flatMap(Action::failure);
+            Optional<Failure> failure = entry.action().flatMap(NextAction::failure);
             if (failure.isPresent()) {
                 subscriber
                         .stalls()
@@ -189,22 +190,22 @@ final class MessageTask implements Joinable, StoreGate.Task {
     }
 
     /** Sends no response. The connector delivers the message again, here or elsewhere. */
-    private Job.Next drop() {
-        return Job.Next.finish(() -> {
+    private DeliveryJob.Next drop() {
+        return DeliveryJob.Next.finish(() -> {
             subscriber.stalls().clear(this);
             window.drop(slot);
         });
     }
 
     /** If the inbox cannot be told, this throws, and the scheduler runs the job again. */
-    private Job.Next skip() {
+    private DeliveryJob.Next skip() {
         delivery.skip();
         return ack();
     }
 
     /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
-    private Job.Next ack() {
-        return Job.Next.finish(inTurn(() -> {
+    private DeliveryJob.Next ack() {
+        return DeliveryJob.Next.finish(inTurn(() -> {
             if (!window.followsDropped(slot)) {
                 send(message::ack, subscriber::logResponse);
             }
@@ -216,7 +217,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
      * The aggregate's next event and all later acks wait for the nack, because it may stop the connector. Such a connector fails
      * the nack with its cause, and delivers the event again after a restart.
      */
-    private Job.Next nack(Throwable cause) {
+    private DeliveryJob.Next nack(Throwable cause) {
         CompletableFuture<Void> passed = new CompletableFuture<>();
         AckWindow.Response nack = () -> {
             if (window.followsDropped(slot)) {
@@ -233,7 +234,7 @@ final class MessageTask implements Joinable, StoreGate.Task {
             });
             return passed;
         };
-        return Job.Next.finish(inTurn(nack), passed);
+        return DeliveryJob.Next.finish(inTurn(nack), passed);
     }
 
     /** Returns what sends a response after those of all earlier messages, and then ends the run for a revocation. */

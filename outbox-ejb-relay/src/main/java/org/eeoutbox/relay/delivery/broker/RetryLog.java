@@ -4,17 +4,17 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.NextAction;
 
 /** Logs what becomes of a broker's message that has failed. Thread-safe. */
 record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
 
     /** The consumer is empty if the message has failed as a whole. */
-    void retrying(String event, String consumer, Action action, Failure failure) {
+    void retrying(String event, String consumer, NextAction action, Failure failure) {
         String channel = settings.channel();
-        if (action.is(Action.Type.RETRY_FOR_EVER)) {
+        if (action.is(NextAction.Type.RETRY_FOR_EVER)) {
             String consequence = settings.parks()
                     ? "cannot be parked, so it blocks later ones while it is retried. See the cause"
                     : "blocks later ones while it is retried. Fix the cause, or set '" + settings.key("on-failure")
@@ -28,7 +28,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
                     times(action),
                     named(" in", consumer),
                     consequence);
-        } else if (action.is(Action.Type.WAIT)) {
+        } else if (action.is(NextAction.Type.WAIT)) {
             String advice = "it stays unacked for " + LogText.of(action.delay())
                     + ", which holds back other aggregates too. With '" + settings.key("on-failure")
                     + "=park' an event waits in the database, if it can be parked.";
@@ -57,8 +57,8 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
                 limiter, channel + " unparked", null, event, channel, named(" for", consumer), cause);
     }
 
-    void givenUp(String event, Action action, Failure failure) {
-        String consequence = action.is(Action.Type.SKIP) ? "is skipped" : "is nacked";
+    void givenUp(String event, NextAction action, Failure failure) {
+        String consequence = action.is(NextAction.Type.SKIP) ? "is skipped" : "is nacked";
         String where = named(" in", action.consumer().orElse(""));
         ConsumerLog.EXHAUSTED.log(failure.cause(), event, settings.channel(), times(action), where, consequence);
     }
@@ -67,7 +67,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
         return consumer.isEmpty() ? "" : preposition + " the consumer '" + consumer + "'";
     }
 
-    private static String times(Action action) {
+    private static String times(NextAction action) {
         return LogText.count(action.attempts(), "time");
     }
 }

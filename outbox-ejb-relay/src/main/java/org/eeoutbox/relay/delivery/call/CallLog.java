@@ -3,14 +3,14 @@ package org.eeoutbox.relay.delivery.call;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.internal.log.LogLimiter;
-import org.eeoutbox.relay.Recoveries;
+import org.eeoutbox.relay.RecoveryLog;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.engine.FailureText;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +19,13 @@ final class CallLog {
 
     private final TypedConsumer consumer;
     private final LogLimiter limiter;
-    private final Recoveries recoveries;
+    private final RecoveryLog recoveries;
     private final FailureCounts failures = new FailureCounts();
 
     CallLog(TypedConsumer consumer, LogLimiter limiter) {
         this.consumer = consumer;
         this.limiter = limiter;
-        this.recoveries = new Recoveries(Recoveries.RECOVERED, limiter);
+        this.recoveries = new RecoveryLog(RecoveryLog.RECOVERED, limiter);
     }
 
     /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
@@ -93,7 +93,7 @@ final class CallLog {
     }
 
     /** Logs a call's success if the consumer had failed on the event. The relay does that for a row that has stored its failure. */
-    void recovery(Entry entry, Envelope event, @Nullable LocalRow row) {
+    void recovery(ConsumerProgress entry, Envelope event, @Nullable LocalRow row) {
         if (!entry.isDone()) {
             return;
         }

@@ -23,14 +23,14 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.IsolationLog;
-import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public final class ChannelDeliveries {
 
     private final ConsumerChannel channel;
     private final Routes routes;
-    private final Judge judge;
+    private final CallFailureClassifier judge;
     private final List<CallObserver> observers;
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
@@ -57,7 +57,7 @@ public final class ChannelDeliveries {
     public ChannelDeliveries(
             ConsumerChannel channel,
             Routes routes,
-            Judge judge,
+            CallFailureClassifier judge,
             List<CallObserver> observers,
             @Nullable BiConsumer<String, ShardId> wakeRelay,
             CallAdmission admission,
@@ -73,7 +73,8 @@ public final class ChannelDeliveries {
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
         for (TypedConsumer consumer : channel.consumers()) {
-            Hold hold = settings.parks() && wakeRelay != null ? new Hold(consumer, wakeRelay, nanoClock) : null;
+            ConsumerParking hold =
+                    settings.parks() && wakeRelay != null ? new ConsumerParking(consumer, wakeRelay, nanoClock) : null;
             var isolation = new ConsumerIsolation(
                     admission,
                     consumer.policy().isolation(),
@@ -101,7 +102,7 @@ public final class ChannelDeliveries {
         return routes;
     }
 
-    public Judge judge() {
+    public CallFailureClassifier judge() {
         return judge;
     }
 
@@ -131,8 +132,8 @@ public final class ChannelDeliveries {
     }
 
     /** New entries for some of its consumers. */
-    List<Entry> entries(List<Recipient> consumers, Source source, @Nullable LocalRow row) {
-        List<Entry> entries = new ArrayList<>(consumers.size());
+    List<ConsumerProgress> entries(List<Recipient> consumers, EventOrigin source, @Nullable LocalRow row) {
+        List<ConsumerProgress> entries = new ArrayList<>(consumers.size());
         for (Recipient each : consumers) {
             entries.add(entry(each.name(), each.consumer().policy(), source, row));
         }
@@ -140,12 +141,12 @@ public final class ChannelDeliveries {
     }
 
     /** A new entry for an event as a whole. */
-    Entry whole(Source source, @Nullable LocalRow row) {
+    ConsumerProgress whole(EventOrigin source, @Nullable LocalRow row) {
         return entry("", channel.policy(), source, row);
     }
 
-    private Entry entry(String consumer, RetryPolicy policy, Source source, @Nullable LocalRow row) {
-        return new Entry(
+    private ConsumerProgress entry(String consumer, RetryPolicy policy, EventOrigin source, @Nullable LocalRow row) {
+        return new ConsumerProgress(
                 consumer, new Rules(source, onFailure, policy, Math::random), row == null ? 0 : row.attempts(), clock);
     }
 

@@ -16,19 +16,19 @@ import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
-import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantState;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -62,8 +62,8 @@ public final class CopyDelivery extends Delivery {
             String source,
             Predicate<Failure> honoured) {
         super(
-                deliveries.whole(Source.PARKED_COPY, copy),
-                deliveries.entries(List.of(consumer), Source.PARKED_COPY, copy),
+                deliveries.whole(EventOrigin.PARKED_COPY, copy),
+                deliveries.entries(List.of(consumer), EventOrigin.PARKED_COPY, copy),
                 copy,
                 deliveries.clock());
         OutboxMessage message = copy.event().message();
@@ -163,17 +163,17 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(Watch watch) {
+    protected boolean giveTurns(CallSupervision watch) {
         if (!deliveries.pauseCheck().admits(this)) {
             return true;
         }
-        Entry entry = entries().get(0);
+        ConsumerProgress entry = entries().get(0);
         try {
             if (consumer.isPaused() || !copy.isUnchanged()) {
                 return false;
             }
-            Action action = recorded.isPresent() ? entry.after(recorded.get()) : deliver(entry, watch);
-            return !action.is(Action.Type.RELEASE);
+            NextAction action = recorded.isPresent() ? entry.after(recorded.get()) : deliver(entry, watch);
+            return !action.is(NextAction.Type.RELEASE);
         } catch (RuntimeException e) {
             // For example, an operator has repaired its headers wrongly.
             consumer.afterOwnFailure(entry, e);
@@ -181,7 +181,7 @@ public final class CopyDelivery extends Delivery {
         }
     }
 
-    private Action deliver(Entry entry, Watch watch) {
+    private NextAction deliver(ConsumerProgress entry, CallSupervision watch) {
         OutboxEvent row = copy.event();
         StoreHandle store = copy.store();
         boolean local = channel.isLocal();
@@ -202,7 +202,7 @@ public final class CopyDelivery extends Delivery {
         if (storeWasUnknown && store() != null) {
             return entry.after(CallVerdict.NotCalled.STORE_FOUND);
         }
-        Hold hold = consumer.hold();
+        ConsumerParking hold = consumer.hold();
         if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, row.message())) {
             Exception reason = new RetryAfterException(
                     "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
@@ -216,9 +216,10 @@ public final class CopyDelivery extends Delivery {
         }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
         boolean repeats = ReprocessRequest.repeatsEffect(row.message().headers());
-        Action action = consumer.call(entry, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), watch);
+        NextAction action =
+                consumer.call(entry, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), watch);
         consumer.log().recovery(entry, event, copy);
-        return action.is(Action.Type.ACK) && !request && !handOver(event.metadata()) ? Action.RELEASED : action;
+        return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
     }
 
     /**
@@ -229,7 +230,7 @@ public final class CopyDelivery extends Delivery {
         OutboxMessage message = copy.event().message();
         boolean failsUnknown = channel.settings().unknownTypes() == UnknownTypes.FAIL;
         for (Recipient other : deliveries.recipients()) {
-            Hold hold = other.hold();
+            ConsumerParking hold = other.hold();
             if (hold == null || other.equals(consumer)) {
                 continue;
             }

@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.relay.consumer.Call;
-import org.eeoutbox.relay.delivery.route.Affinity;
 import org.eeoutbox.relay.delivery.route.Routes;
+import org.eeoutbox.relay.delivery.route.StoreAffinity;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event on its way to its consumers, with an {@link Entry} for each. Its runs follow each other, apart from abandoned ones, which
+ * One event on its way to its consumers, with an {@link ConsumerProgress} for each. Its runs follow each other, apart from abandoned ones, which
  * change nothing.
  */
-public abstract class Delivery implements Affinity {
+public abstract class Delivery implements StoreAffinity {
 
-    private final Entry whole;
-    private final List<Entry> entries;
+    private final ConsumerProgress whole;
+    private final List<ConsumerProgress> entries;
     private final @Nullable LocalRow row;
     private final LongSupplier clock;
     private volatile boolean running;
@@ -33,7 +33,8 @@ public abstract class Delivery implements Affinity {
      * @param row null for a broker's message
      * @param nanoClock that of the entries
      */
-    protected Delivery(Entry whole, List<Entry> entries, @Nullable LocalRow row, LongSupplier nanoClock) {
+    protected Delivery(
+            ConsumerProgress whole, List<ConsumerProgress> entries, @Nullable LocalRow row, LongSupplier nanoClock) {
         this.whole = whole;
         this.entries = entries;
         this.row = row;
@@ -41,32 +42,32 @@ public abstract class Delivery implements Affinity {
     }
 
     /** Gives a turn to each consumer that is due, and returns what follows for the event. */
-    public final Action run(Watch watch) {
+    public final NextAction run(CallSupervision watch) {
         long now = clock.getAsLong();
         boolean awaited = false;
         whole.beginRun(running, now);
-        for (Entry entry : entries) {
+        for (ConsumerProgress entry : entries) {
             entry.beginRun(running, now);
             awaited |= entry.awaitsTurn();
         }
         running = true;
         if (awaited && whole.awaitsTurn() && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
-            return Action.RELEASED;
+            return NextAction.RELEASED;
         }
         running = false;
         runEnded();
-        return isDelivered() ? Action.DELIVERED : combined(clock.getAsLong());
+        return isDelivered() ? NextAction.DELIVERED : combined(clock.getAsLong());
     }
 
     /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */
-    protected abstract boolean giveTurns(Watch watch);
+    protected abstract boolean giveTurns(CallSupervision watch);
 
     /** Follows each run, unless the event was taken away. */
     protected void runEnded() {}
 
-    private Action combined(long now) {
+    private NextAction combined(long now) {
         StoreHandle needed = store();
-        Stream<Action> ofConsumers =
+        Stream<NextAction> ofConsumers =
                 entries.stream().flatMap(each -> each.pending(now).map(action -> action.of(each.consumer())).stream());
         return Rules.combine(
                 whole.source(),
@@ -74,23 +75,23 @@ public abstract class Delivery implements Affinity {
                 row == null || needed == null || needed.is(row.store()));
     }
 
-    protected final Entry whole() {
+    protected final ConsumerProgress whole() {
         return whole;
     }
 
     /** One for each consumer, in the order in which they are called. */
-    public final List<Entry> entries() {
+    public final List<ConsumerProgress> entries() {
         return entries;
     }
 
     /** The same, after that of the event as a whole. */
-    public final Stream<Entry> all() {
+    public final Stream<ConsumerProgress> all() {
         return Stream.concat(Stream.of(whole), entries.stream());
     }
 
     /** The entry of one of its consumers. */
-    public final Entry entry(String consumer) {
-        for (Entry entry : entries) {
+    public final ConsumerProgress entry(String consumer) {
+        for (ConsumerProgress entry : entries) {
             if (entry.consumer().equals(consumer)) {
                 return entry;
             }
@@ -110,7 +111,7 @@ public abstract class Delivery implements Affinity {
 
     /** Makes the next run report this failure instead of calling that consumer. Does not block. */
     public final void timedOut(Call call, Throwable cause) {
-        entry(call.consumer()).timedOut(new Entry.Timeout(call, cause));
+        entry(call.consumer()).timedOut(new ConsumerProgress.Timeout(call, cause));
     }
 
     /** Gives the event up, so that the order checks of the consumers that have failed do not wait for it. */
@@ -119,14 +120,14 @@ public abstract class Delivery implements Affinity {
     @Override
     public final boolean metOutage() {
         return !isDelivered()
-                && all().filter(Entry::isOfLatestRun)
-                        .flatMap(each -> each.action().flatMap(Action::failure).stream())
+                && all().filter(ConsumerProgress::isOfLatestRun)
+                        .flatMap(each -> each.action().flatMap(NextAction::failure).stream())
                         .anyMatch(failure -> failure.kind() == CallVerdict.Kind.OUTAGE);
     }
 
     @Override
     public final boolean isDelivered() {
-        for (Entry entry : entries) {
+        for (ConsumerProgress entry : entries) {
             if (!entry.isDone()) {
                 return false;
             }

@@ -8,20 +8,20 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.route.TenantState;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.rules.Source;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.jspecify.annotations.Nullable;
 
 /** The delivery of a local event or a broker's message to all consumers of its channel. It parks the event for those that fail. */
@@ -51,8 +51,8 @@ final class EventDelivery extends Delivery {
         }
     }
 
-    private static Source sourceOf(@Nullable LocalRow row) {
-        return row == null ? Source.BROKER : Source.LOCAL;
+    private static EventOrigin sourceOf(@Nullable LocalRow row) {
+        return row == null ? EventOrigin.BROKER : EventOrigin.LOCAL;
     }
 
     @Override
@@ -65,7 +65,7 @@ final class EventDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(Watch watch) {
+    protected boolean giveTurns(CallSupervision watch) {
         if (!channel.pauseCheck().admits(this)) {
             return true;
         }
@@ -94,9 +94,9 @@ final class EventDelivery extends Delivery {
             return true;
         }
         for (Recipient consumer : channel.recipients()) {
-            Entry entry = entry(consumer.name());
+            ConsumerProgress entry = entry(consumer.name());
             if (entry.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
-                if (serve(consumer, entry, route, watch).is(Action.Type.RELEASE)) {
+                if (serve(consumer, entry, route, watch).is(NextAction.Type.RELEASE)) {
                     return false;
                 }
                 if (entry.isAt(CallVerdict.NotCalled.DEFERRED)) {
@@ -115,14 +115,14 @@ final class EventDelivery extends Delivery {
         return routes.admit(found, row == null ? null : row.store());
     }
 
-    private Action serve(Recipient consumer, Entry entry, Route route, Watch watch) {
+    private NextAction serve(Recipient consumer, ConsumerProgress entry, Route route, CallSupervision watch) {
         try {
             LocalRow row = row();
             if (row != null && !row.isUnchanged()) {
                 return entry.after(CallVerdict.ABANDONED);
             }
-            Hold hold = consumer.hold();
-            Action held = hold == null ? null : waitBehindParked(consumer, hold, entry, route);
+            ConsumerParking hold = consumer.hold();
+            NextAction held = hold == null ? null : waitBehindParked(consumer, hold, entry, route);
             if (held != null) {
                 return held;
             }
@@ -140,13 +140,15 @@ final class EventDelivery extends Delivery {
         }
     }
 
-    private Action call(Recipient consumer, Entry entry, Route route, CallSubject.Kind subject, Watch watch) {
-        Action action = consumer.call(entry, route, Recipient.subject(subject, route, null), Optional.empty(), watch);
-        if (action.is(Action.Type.ACK)) {
+    private NextAction call(
+            Recipient consumer, ConsumerProgress entry, Route route, CallSubject.Kind subject, CallSupervision watch) {
+        NextAction action =
+                consumer.call(entry, route, Recipient.subject(subject, route, null), Optional.empty(), watch);
+        if (action.is(NextAction.Type.ACK)) {
             consumer.log().recovery(entry, route.event(), row());
         }
-        Hold hold = consumer.hold();
-        if (hold == null || !action.is(Action.Type.PARK)) {
+        ConsumerParking hold = consumer.hold();
+        if (hold == null || !action.is(NextAction.Type.PARK)) {
             return action;
         }
         Failure failure = action.failure().orElse(null);
@@ -166,10 +168,11 @@ final class EventDelivery extends Delivery {
     }
 
     /** Null if the aggregate has no parked events that must come first. */
-    private @Nullable Action waitBehindParked(Recipient consumer, Hold hold, Entry entry, Route route) {
+    private @Nullable NextAction waitBehindParked(
+            Recipient consumer, ConsumerParking hold, ConsumerProgress entry, Route route) {
         if (hold.followsScheduled(route)) {
             try {
-                return park(consumer, hold, entry, route, null, Watch.NONE);
+                return park(consumer, hold, entry, route, null, CallSupervision.NONE);
             } catch (OutboxMessageException unstorable) {
                 return entry.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
@@ -183,15 +186,15 @@ final class EventDelivery extends Delivery {
             CallVerdict verdict = hold.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
                 boolean stuck = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
-                Action action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
-                return action.is(Action.Type.PARK)
+                NextAction action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+                return action.is(NextAction.Type.PARK)
                         ? afterParking(
                                 entry, hold.park(queue.store(), marked(copy.get(), consumer, entry, route), original()))
                         : action;
             }
         }
         for (FormerQueue former : hold.former()) {
-            Action action = waitBehindFormer(consumer, hold, former, entry, route);
+            NextAction action = waitBehindFormer(consumer, hold, former, entry, route);
             if (action != null) {
                 return action;
             }
@@ -200,8 +203,8 @@ final class EventDelivery extends Delivery {
     }
 
     /** Null unless copies under a former name of the consumer must come first. */
-    private @Nullable Action waitBehindFormer(
-            Recipient consumer, Hold hold, FormerQueue former, Entry entry, Route route) {
+    private @Nullable NextAction waitBehindFormer(
+            Recipient consumer, ConsumerParking hold, FormerQueue former, ConsumerProgress entry, Route route) {
         former.refresh(routes.defaultStore());
         for (Route.Queue queue : route.queues()) {
             Supplier<OutboxMessage> copy =
@@ -214,8 +217,8 @@ final class EventDelivery extends Delivery {
             }
             boolean stuck =
                     verdict == CallVerdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isBypassed(route));
-            Action action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
-            if (!action.is(Action.Type.PARK)) {
+            NextAction action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+            if (!action.is(NextAction.Type.PARK)) {
                 return action;
             }
             if (former.isInUse()) {
@@ -236,8 +239,13 @@ final class EventDelivery extends Delivery {
      *
      * @throws OutboxMessageException if the event cannot be stored
      */
-    private Action park(
-            Recipient consumer, Hold hold, Entry entry, Route route, @Nullable Failure failure, Watch watch) {
+    private NextAction park(
+            Recipient consumer,
+            ConsumerParking hold,
+            ConsumerProgress entry,
+            Route route,
+            @Nullable Failure failure,
+            CallSupervision watch) {
         LocalRow row = row();
         if (row != null) {
             row.queues().forget(hold, route.home());
@@ -253,19 +261,20 @@ final class EventDelivery extends Delivery {
             consumer.log().parked(route.event());
         }
         OutboxMessage stored = copy;
-        id.ifPresent(known -> watch.parked(consumer.name(), () -> Hold.isUnchanged(route.parksIn(), known, stored)));
+        id.ifPresent(known ->
+                watch.parked(consumer.name(), () -> ConsumerParking.isUnchanged(route.parksIn(), known, stored)));
         return afterParking(entry, id);
     }
 
     /** A diversion must not cost an event its direct call. */
-    private static OutboxMessage marked(OutboxMessage copy, Recipient consumer, Entry entry, Route route) {
+    private static OutboxMessage marked(OutboxMessage copy, Recipient consumer, ConsumerProgress entry, Route route) {
         boolean diverted = entry.isAt(CallVerdict.NotCalled.DIVERTED)
                 || consumer.isolation().parksEvents(route.owned().tenant());
         return diverted && !entry.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
     }
 
     /** No copy is made if an operator has removed or changed the row. */
-    private static Action afterParking(Entry entry, Optional<UUID> copy) {
+    private static NextAction afterParking(ConsumerProgress entry, Optional<UUID> copy) {
         return entry.after(copy.isPresent() ? CallVerdict.DONE : CallVerdict.ABANDONED);
     }
 

@@ -24,15 +24,15 @@ import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
-import org.eeoutbox.relay.delivery.park.Hold;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Route;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class Recipient {
 
     private final TypedConsumer consumer;
-    private final @Nullable Hold hold;
+    private final @Nullable ConsumerParking hold;
     private final ConsumerIsolation isolation;
-    private final Judge judge;
+    private final CallFailureClassifier judge;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
     private final CallLog log;
@@ -53,9 +53,9 @@ public final class Recipient {
     /** The observers are a live list, and what they throw is dropped. */
     Recipient(
             TypedConsumer consumer,
-            @Nullable Hold hold,
+            @Nullable ConsumerParking hold,
             ConsumerIsolation isolation,
-            Judge judge,
+            CallFailureClassifier judge,
             List<CallObserver> observers,
             LogLimiter limiter) {
         this.consumer = consumer;
@@ -86,7 +86,7 @@ public final class Recipient {
     }
 
     /** Null unless its failed events are parked. */
-    public @Nullable Hold hold() {
+    public @Nullable ConsumerParking hold() {
         return hold;
     }
 
@@ -120,8 +120,9 @@ public final class Recipient {
      *
      * @param request the id of the operator's request to reprocess the event, if this is one
      */
-    Action call(Entry entry, Route route, CallSubject subject, Optional<UUID> request, Watch watch) {
-        Entry.Timeout earlier = entry.takeTimeout().orElse(null);
+    NextAction call(
+            ConsumerProgress entry, Route route, CallSubject subject, Optional<UUID> request, CallSupervision watch) {
+        ConsumerProgress.Timeout earlier = entry.takeTimeout().orElse(null);
         if (earlier != null) {
             CallVerdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
             ConsumerTurn turn = new ConsumerTurn(isolation, subject);
@@ -129,10 +130,10 @@ public final class Recipient {
             turn.called(timeout.toNanos(), /* ignored= */ false);
             return entry.after(turn.failed(verdict, entry));
         }
-        Action action;
+        NextAction action;
         do {
             action = entry.after(takeTurn(entry, route, subject, request, watch));
-        } while (action.is(Action.Type.REPEAT));
+        } while (action.is(NextAction.Type.REPEAT));
         return action;
     }
 
@@ -142,7 +143,8 @@ public final class Recipient {
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
-    private CallVerdict takeTurn(Entry entry, Route route, CallSubject subject, Optional<UUID> request, Watch watch) {
+    private CallVerdict takeTurn(
+            ConsumerProgress entry, Route route, CallSubject subject, Optional<UUID> request, CallSupervision watch) {
         ConsumerTurn turn = new ConsumerTurn(isolation, subject);
         Attempt attempt = entry.next(request, turn.isFree());
         TypedConsumer.Selection selection;
@@ -186,7 +188,8 @@ public final class Recipient {
     }
 
     /** An event that the guard postpones has had no call. One that it fails has had several, before the restart. */
-    private CallVerdict guarded(TypedConsumer.Selection selection, Entry entry, Supplier<CallVerdict> calls) {
+    private CallVerdict guarded(
+            TypedConsumer.Selection selection, ConsumerProgress entry, Supplier<CallVerdict> calls) {
         boolean quarantines = hold != null || consumer.channel().isLocal();
         BooleanSupplier cancelled = () -> paused || judge.isStopping();
         Supplier<CallVerdict> work = () -> {
@@ -201,7 +204,8 @@ public final class Recipient {
         return verdict.orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
     }
 
-    private CallVerdict judged(CallVerdict verdict, ConsumerTurn turn, Entry entry, Route route, Attempt attempt) {
+    private CallVerdict judged(
+            CallVerdict verdict, ConsumerTurn turn, ConsumerProgress entry, Route route, Attempt attempt) {
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
             return verdict;
         }
@@ -226,13 +230,13 @@ public final class Recipient {
             TypedConsumer.Selection selection,
             Route route,
             ConsumerTurn turn,
-            Watch watch,
+            CallSupervision watch,
             Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
             turn.setParkable(isParkableDuring(i, selection));
-            Watch.Admission admission = watch.begin(call, turn);
+            CallSupervision.Admission admission = watch.begin(call, turn);
             CallVerdict refusal =
                     switch (admission) {
                         case WITHDRAWN -> CallVerdict.ABANDONED;
@@ -245,7 +249,7 @@ public final class Recipient {
                 return refusal;
             }
             Optional<Throwable> thrown;
-            if (admission == Watch.Admission.STILL_RUNNING) {
+            if (admission == CallSupervision.Admission.STILL_RUNNING) {
                 thrown = Optional.of(CallTimeoutException.stillRunning(
                         call, consumer.channel().settings()));
                 turn.called(0, /* ignored= */ false);
@@ -273,7 +277,7 @@ public final class Recipient {
     }
 
     /** Returns false if the event has gone on without this call. If it was parked meanwhile, the call's outcome still matters. */
-    private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, Watch watch) {
+    private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, CallSupervision watch) {
         if (thrown != null && turn.isLeftBehind()) {
             // Before the end, from which on the copy can be called.
             lateFailures.add(call.event(), judge.classify(consumer.policy(), call.method(), thrown));
@@ -291,7 +295,7 @@ public final class Recipient {
     }
 
     /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */
-    Action afterOwnFailure(Entry entry, Throwable cause) {
+    NextAction afterOwnFailure(ConsumerProgress entry, Throwable cause) {
         return entry.withoutParking(judge.classify(consumer.policy(), name(), cause));
     }
 

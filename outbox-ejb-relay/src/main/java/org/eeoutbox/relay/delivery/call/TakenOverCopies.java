@@ -7,8 +7,8 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
@@ -18,7 +18,7 @@ import org.eeoutbox.relay.engine.OvertakenException;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the order among an aggregate's copies that are parked under a consumer's present and former names. */
-record TakenOverCopies(Recipient consumer, Hold hold) {
+record TakenOverCopies(Recipient consumer, ConsumerParking hold) {
 
     private static final Duration BEHIND_OTHER_NAME = Duration.ofSeconds(2);
 

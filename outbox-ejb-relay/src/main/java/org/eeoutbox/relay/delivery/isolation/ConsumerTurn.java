@@ -9,7 +9,7 @@ import org.eeoutbox.relay.delivery.isolation.CallAdmission.Answer;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +159,7 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     /** Notes a failure, and returns its verdict, or one that uses no attempt. */
-    public CallVerdict failed(CallVerdict verdict, Entry entry) {
+    public CallVerdict failed(CallVerdict verdict, ConsumerProgress entry) {
         Failure failure = CallVerdict.failureOf(verdict).orElseThrow();
         boolean open = failed(failure.kind(), entry.hasUsedAttempts());
         if (failure.kind() != Kind.FAILED || !entry.isExcused(open)) {

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 
 /**
  * The events that a batch has committed before the relay sent them. If their claim ends first, as it does after a second without
@@ -30,8 +30,8 @@ final class DeliveredAhead {
     /** Remembers which consumers are done with an event. */
     void put(UUID event, Delivery delivery) {
         List<String> done = delivery.entries().stream()
-                .filter(Entry::isDone)
-                .map(Entry::consumer)
+                .filter(ConsumerProgress::isDone)
+                .map(ConsumerProgress::consumer)
                 .toList();
         entries.put(event, new Delivered(done, clock.getAsLong()));
     }

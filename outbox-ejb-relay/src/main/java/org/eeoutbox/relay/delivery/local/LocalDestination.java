@@ -27,7 +27,7 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
-import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destination;
@@ -74,7 +74,7 @@ public final class LocalDestination implements Destination {
 
     private final Shared shared;
     private final StoreHandle store;
-    private final Map<UUID, Job> sends = new ConcurrentHashMap<>();
+    private final Map<UUID, DeliveryJob> sends = new ConcurrentHashMap<>();
     private final DeliveredAhead ahead;
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
@@ -124,7 +124,7 @@ public final class LocalDestination implements Destination {
     private void submit(LocalClaim.Link link, Consumer<SendResult> result) {
         CompletableFuture<SendResult> ended = new CompletableFuture<>();
         UUID id = link.row.event().id();
-        Job job = shared.source().submit(id, new RowTask(link, ahead, ended::complete));
+        DeliveryJob job = shared.source().submit(id, new RowTask(link, ahead, ended::complete));
         sends.put(id, job);
         var unused = ended.thenAccept(outcome -> {
             sends.remove(id, job);
@@ -192,7 +192,7 @@ public final class LocalDestination implements Destination {
     private String progressOfCall(OutboxEvent event) {
         Scheduler scheduler = shared.scheduler();
         Duration slowAfter = scheduler.settings().slowAfter();
-        Job job = sends.get(event.id());
+        DeliveryJob job = sends.get(event.id());
         SlowCall own = job == null ? null : scheduler.progress(job).orElse(null);
         StringJoiner report = new StringJoiner(" ");
         if (own != null) {

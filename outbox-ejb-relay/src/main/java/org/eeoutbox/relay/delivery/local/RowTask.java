@@ -4,20 +4,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.TenantException;
-import org.eeoutbox.relay.delivery.batch.Joinable;
+import org.eeoutbox.relay.delivery.batch.BatchableTask;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.route.Affinity;
+import org.eeoutbox.relay.delivery.route.StoreAffinity;
 import org.eeoutbox.relay.delivery.route.StoreGate;
-import org.eeoutbox.relay.delivery.rules.Action;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
-import org.eeoutbox.relay.delivery.schedule.Job;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the actions for one row, and reports the result to the relay. */
-final class RowTask implements Joinable, StoreGate.Task {
+final class RowTask implements BatchableTask, StoreGate.Task {
 
     private final LocalClaim.Link link;
     private final Delivery delivery;
@@ -33,20 +33,20 @@ final class RowTask implements Joinable, StoreGate.Task {
     }
 
     @Override
-    public Job.Next run(Watch watch) {
+    public DeliveryJob.Next run(CallSupervision watch) {
         link.recordSuccessors(ahead);
         TenantException reason = refusal;
         if (reason != null) {
             return finish(new Decided(Decided.Kind.WAIT, link.row.event().channel(), reason, reason.retryAfter()));
         }
-        Action action = delivery.run(watch);
-        return action.is(Action.Type.POSTPONE)
-                ? Job.Next.retryAfter(action.delay().toNanos())
+        NextAction action = delivery.run(watch);
+        return action.is(NextAction.Type.POSTPONE)
+                ? DeliveryJob.Next.retryAfter(action.delay().toNanos())
                 : finish(action.toResult());
     }
 
-    private Job.Next finish(SendResult ended) {
-        return Job.Next.finish(() -> result.accept(ended));
+    private DeliveryJob.Next finish(SendResult ended) {
+        return DeliveryJob.Next.finish(() -> result.accept(ended));
     }
 
     @Override
@@ -55,7 +55,7 @@ final class RowTask implements Joinable, StoreGate.Task {
     }
 
     @Override
-    public Affinity affinity() {
+    public StoreAffinity affinity() {
         return delivery;
     }
 

@@ -13,21 +13,21 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
+import org.eeoutbox.relay.delivery.call.CallFailureClassifier;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.CopyDelivery;
 import org.eeoutbox.relay.delivery.call.Delivery;
-import org.eeoutbox.relay.delivery.call.Judge;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
-import org.eeoutbox.relay.delivery.rules.Entry;
-import org.eeoutbox.relay.delivery.schedule.Watch;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.NextAction;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.NullMarked;
@@ -51,7 +51,7 @@ public final class ManualDelivery {
     /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
     public ManualDelivery(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
         Routes routes = new Routes(registry, parking, true, System::nanoTime);
-        Judge judge = new Judge(registry, routes, () -> false, /* repeats= */ false);
+        CallFailureClassifier judge = new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
         this.store = routes.defaultStore();
         for (ConsumerChannel channel : registry.channels()) {
             ChannelDeliveries events = new ChannelDeliveries(
@@ -102,13 +102,13 @@ public final class ManualDelivery {
     }
 
     /** No queue drains meanwhile, so a delivery that is only postponed runs again at once, until it is parked. */
-    private static Action run(Delivery delivery) {
-        Action action;
+    private static NextAction run(Delivery delivery) {
+        NextAction action;
         do {
-            delivery.all().forEach(Entry::makeDue);
-            action = delivery.run(Watch.NONE);
-        } while (action.is(Action.Type.POSTPONE));
-        if (action.is(Action.Type.RELEASE)) {
+            delivery.all().forEach(ConsumerProgress::makeDue);
+            action = delivery.run(CallSupervision.NONE);
+        } while (action.is(NextAction.Type.POSTPONE));
+        if (action.is(NextAction.Type.RELEASE)) {
             throw new IllegalStateException("The event was removed or changed during its delivery.");
         }
         return action;

@@ -19,12 +19,12 @@ import org.eeoutbox.relay.delivery.route.Route;
  */
 public final class EmptyQueues {
 
-    private record Question(Hold hold, String store) {}
+    private record Question(ConsumerParking hold, String store) {}
 
     private record Queue(Question question, Aggregate aggregate) {}
 
     private final Supplier<Set<Aggregate>> aggregates;
-    private final BiPredicate<Hold, Route.Queue> emptyWhenClaimed;
+    private final BiPredicate<ConsumerParking, Route.Queue> emptyWhenClaimed;
     private final Set<Queue> forgotten = new HashSet<>();
     private final Map<Question, Set<Aggregate>> known = new HashMap<>();
 
@@ -32,7 +32,8 @@ public final class EmptyQueues {
         this(aggregates, (hold, queue) -> false);
     }
 
-    public EmptyQueues(Supplier<Set<Aggregate>> aggregates, BiPredicate<Hold, Route.Queue> emptyWhenClaimed) {
+    public EmptyQueues(
+            Supplier<Set<Aggregate>> aggregates, BiPredicate<ConsumerParking, Route.Queue> emptyWhenClaimed) {
         this.aggregates = aggregates;
         this.emptyWhenClaimed = emptyWhenClaimed;
     }
@@ -43,7 +44,7 @@ public final class EmptyQueues {
     }
 
     /** False if it is not known. A question that fails is not asked again. */
-    synchronized boolean contains(Hold hold, Route.Queue queue) {
+    synchronized boolean contains(ConsumerParking hold, Route.Queue queue) {
         Question question = new Question(hold, queue.store().name());
         if (forgotten.contains(new Queue(question, queue.aggregate()))) {
             return false;
@@ -61,7 +62,7 @@ public final class EmptyQueues {
     }
 
     /** One of the aggregate's events may be about to be parked. */
-    public synchronized void forget(Hold hold, Route.Queue queue) {
+    public synchronized void forget(ConsumerParking hold, Route.Queue queue) {
         forgotten.add(new Queue(new Question(hold, queue.store().name()), queue.aggregate()));
     }
 }

@@ -35,7 +35,7 @@ public final class FormerQueue {
 
     private final TypedConsumer consumer;
     private final String name;
-    private final Hold hold;
+    private final ConsumerParking hold;
     private final LongSupplier clock;
     private final AtomicLong refreshAt;
 
@@ -51,7 +51,7 @@ public final class FormerQueue {
         this.clock = nanoClock;
         this.refreshAt = new AtomicLong(nanoClock.getAsLong());
         // This node parks there only while its relay leaves the channel alone.
-        this.hold = new Hold(consumer, name, (store, shard) -> {}, nanoClock);
+        this.hold = new ConsumerParking(consumer, name, (store, shard) -> {}, nanoClock);
     }
 
     static List<FormerQueue> of(TypedConsumer consumer, LongSupplier nanoClock) {
@@ -64,7 +64,7 @@ public final class FormerQueue {
         return name;
     }
 
-    public Hold hold() {
+    public ConsumerParking hold() {
         return hold;
     }
 

@@ -10,10 +10,10 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.TenantException;
-import org.eeoutbox.relay.delivery.schedule.Gate;
-import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
+import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>When a call is slow or has met an outage, its store is in doubt, and the store's jobs may not start. One probe at a time, on a
  * spare thread, finds out when they can go on.
  */
-public final class StoreGate implements Gate {
+public final class StoreGate implements JobGate {
 
     // The pause between probes grows, because a server's pool logs a stack trace for every connection that it cannot
     // open.
@@ -30,8 +30,8 @@ public final class StoreGate implements Gate {
     private static final long MAX_PAUSE_NANOS = 5_000_000_000L;
 
     /** The task of a job whose calls depend on a store. */
-    public interface Task extends Job.Task {
-        Affinity affinity();
+    public interface Task extends DeliveryJob.Task {
+        StoreAffinity affinity();
 
         /** Makes the next run set the event aside without a call, if its source can keep it outside the scheduler. */
         default boolean setAside(TenantException reason) {
@@ -68,7 +68,7 @@ public final class StoreGate implements Gate {
     }
 
     @Override
-    public synchronized boolean mayStart(Job.Task task, JobSource source) {
+    public synchronized boolean mayStart(DeliveryJob.Task task, JobSource source) {
         StoreHandle store = doubted.isEmpty() ? null : storeOf(task);
         if (store == null || !doubted.contains(store.name())) {
             return true;
@@ -84,23 +84,23 @@ public final class StoreGate implements Gate {
     }
 
     @Override
-    public synchronized void becameSlow(Job.Task task) {
+    public synchronized void becameSlow(DeliveryJob.Task task) {
         doubt(task);
     }
 
     @Override
-    public synchronized void movedApart(Job.Task task, boolean wasSlow) {
+    public synchronized void movedApart(DeliveryJob.Task task, boolean wasSlow) {
         doubt(task);
     }
 
     @Override
-    public synchronized void ended(Job.Task task, boolean wasSlow) {
+    public synchronized void ended(DeliveryJob.Task task, boolean wasSlow) {
         if (task instanceof Task ofStore && ofStore.affinity().metOutage()) {
             doubt(task);
         }
     }
 
-    private void doubt(Job.Task task) {
+    private void doubt(DeliveryJob.Task task) {
         StoreHandle store = storeOf(task);
         if (store != null) {
             doubted.add(store.name());
@@ -112,12 +112,12 @@ public final class StoreGate implements Gate {
         probed.remove(store.name());
     }
 
-    private static @Nullable StoreHandle storeOf(Job.Task task) {
+    private static @Nullable StoreHandle storeOf(DeliveryJob.Task task) {
         return task instanceof Task ofStore ? ofStore.affinity().store() : null;
     }
 
     /** Runs until the jobs of one store can go on. */
-    private final class Probe implements Job.Task {
+    private final class Probe implements DeliveryJob.Task {
         private final StoreHandle store;
         private final Set<String> tenants;
         private final JobSource source;
@@ -136,19 +136,19 @@ public final class StoreGate implements Gate {
         }
 
         @Override
-        public Job.Next run(Watch watch) {
+        public DeliveryJob.Next run(CallSupervision watch) {
             if (isBackOrGone()) {
                 trust(store);
                 if (logged) {
                     ConsumerLog.STORE_RELEASED.log(settings.channel(), store.name());
                 }
-                return Job.Next.finish(() -> source.askGateAgain(task -> true));
+                return DeliveryJob.Next.finish(() -> source.askGateAgain(task -> true));
             }
             logged |= ConsumerLog.STORE_HELD.limited(limiter, store.name(), null, settings.channel(), store.name());
             if (tenants.removeIf(forgetIfRetired)) {
                 source.askGateAgain(task -> true);
             }
-            Job.Next next = Job.Next.retryAfter(pause);
+            DeliveryJob.Next next = DeliveryJob.Next.retryAfter(pause);
             pause = Math.min(pause * 3 / 2, MAX_PAUSE_NANOS);
             return next;
         }

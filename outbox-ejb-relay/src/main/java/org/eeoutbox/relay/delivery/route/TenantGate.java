@@ -13,8 +13,8 @@ import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.TenantException;
-import org.eeoutbox.relay.delivery.schedule.Gate;
-import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
+import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
 
 /**
@@ -30,7 +30,7 @@ import org.eeoutbox.relay.delivery.schedule.JobSource;
  *   <li>Each of those gets up to half of the threads that are not slow, since it may be the next to hang.
  * </ul>
  */
-public final class TenantGate implements Gate {
+public final class TenantGate implements JobGate {
 
     private enum Answer {
         START,
@@ -42,19 +42,19 @@ public final class TenantGate implements Gate {
 
     /** A job that has a thread. Its owner is its tenant's name, or else the task itself, as for a probe. */
     private static final class Running {
-        final Job.Task task;
+        final DeliveryJob.Task task;
         final Object owner;
         final long since;
         boolean slow;
 
-        Running(Job.Task task, Object owner, long since) {
+        Running(DeliveryJob.Task task, Object owner, long since) {
             this.task = task;
             this.owner = owner;
             this.since = since;
         }
     }
 
-    private final Gate stores;
+    private final JobGate stores;
     private final ConsumerSettings settings;
     private final int threads;
     private final int slowShare;
@@ -75,7 +75,7 @@ public final class TenantGate implements Gate {
     private final Set<Object> crowded = new HashSet<>();
 
     /** A job must pass {@code stores} first. */
-    public TenantGate(Gate stores, ConsumerSettings settings, int concurrency, LongSupplier nanoClock) {
+    public TenantGate(JobGate stores, ConsumerSettings settings, int concurrency, LongSupplier nanoClock) {
         this.stores = stores;
         this.settings = settings;
         this.threads = concurrency + settings.spareThreads();
@@ -85,7 +85,7 @@ public final class TenantGate implements Gate {
     }
 
     @Override
-    public boolean mayStart(Job.Task task, JobSource source) {
+    public boolean mayStart(DeliveryJob.Task task, JobSource source) {
         if (!stores.mayStart(task, source)) {
             return false;
         }
@@ -103,7 +103,7 @@ public final class TenantGate implements Gate {
     }
 
     /** A job without a tenant calls no consumer, and one that is already running only reports its timeout. A probe can hang. */
-    private boolean cannotHang(Job.Task task, Object owner) {
+    private boolean cannotHang(DeliveryJob.Task task, Object owner) {
         return (owner.equals(task) && !task.needsSpareThread()) || count(run -> run.task.equals(task)) > 0;
     }
 
@@ -141,7 +141,7 @@ public final class TenantGate implements Gate {
     }
 
     /** A row that stayed in the scheduler would keep its place in the relay's window, which the other tenants of its store need. */
-    private boolean setAside(Job.Task task, String tenant) {
+    private boolean setAside(DeliveryJob.Task task, String tenant) {
         ConsumerLog.TENANT_CROWDED.limited(
                 limiter,
                 tenant,
@@ -157,7 +157,7 @@ public final class TenantGate implements Gate {
     }
 
     @Override
-    public void becameSlow(Job.Task task) {
+    public void becameSlow(DeliveryJob.Task task) {
         stores.becameSlow(task);
         running.stream()
                 .filter(run -> run.task.equals(task) && !run.slow)
@@ -168,7 +168,7 @@ public final class TenantGate implements Gate {
 
     /** Such a run must not count against its tenant, whose other consumers still have to be called. */
     @Override
-    public void movedApart(Job.Task task, boolean wasSlow) {
+    public void movedApart(DeliveryJob.Task task, boolean wasSlow) {
         stores.movedApart(task, wasSlow);
         running.stream()
                 .filter(run -> run.task.equals(task) && run.slow == wasSlow)
@@ -178,7 +178,7 @@ public final class TenantGate implements Gate {
     }
 
     @Override
-    public void ended(Job.Task task, boolean wasSlow) {
+    public void ended(DeliveryJob.Task task, boolean wasSlow) {
         stores.ended(task, wasSlow);
         for (int i = 0; i < running.size(); i++) {
             Running run = running.get(i);
@@ -214,7 +214,7 @@ public final class TenantGate implements Gate {
                 .ifPresent(source -> source.askGateAgain(task -> released.containsKey(ownerOf(task))));
     }
 
-    private static Object ownerOf(Job.Task task) {
+    private static Object ownerOf(DeliveryJob.Task task) {
         String tenant =
                 task instanceof StoreGate.Task ofTenant ? ofTenant.affinity().tenant() : null;
         return tenant == null ? task : tenant;

@@ -1,17 +1,17 @@
 package org.eeoutbox.relay.delivery.rules;
 
-import static org.eeoutbox.relay.delivery.rules.Action.Type.ACK;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.NACK;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.PARK;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.POSTPONE;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.QUARANTINE;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.RELEASE;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.REPEAT;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.RETRY;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.RETRY_FOR_EVER;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.SKIP;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.SUSPEND;
-import static org.eeoutbox.relay.delivery.rules.Action.Type.WAIT;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.ACK;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.NACK;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.PARK;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.POSTPONE;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.QUARANTINE;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.RELEASE;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.REPEAT;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.RETRY;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.RETRY_FOR_EVER;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.SKIP;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.SUSPEND;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.WAIT;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -31,7 +31,7 @@ import org.eeoutbox.relay.engine.Backoff;
  * @param policy that of the consumer
  * @param jitter supplies numbers from 0 to 1
  */
-public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
+public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
 
     private static final int CONFLICT_REPEATS = 5;
 
@@ -46,7 +46,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     /** The wait of a row whose tenant's database is down, while its own store is up. */
     private static final Duration OTHER_STORE = Duration.ofSeconds(2);
 
-    private static final Comparator<Action> BY_DELAY = Comparator.comparing(Action::delay);
+    private static final Comparator<NextAction> BY_DELAY = Comparator.comparing(NextAction::delay);
 
     /**
      * What follows for an event, from the actions of the consumers that are not done with it. It carries the failure that operators see.
@@ -56,26 +56,26 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
      *
      * @param inOwnStore whether a row's calls depend on its own store, in which case their outage pauses the whole channel
      */
-    public static Action combine(Source source, List<Action> actions, boolean inOwnStore) {
-        List<Action> failed = actions.stream()
+    public static NextAction combine(EventOrigin source, List<NextAction> actions, boolean inOwnStore) {
+        List<NextAction> failed = actions.stream()
                 .filter(each -> each.failure().isPresent())
                 .map(each -> each.is(SUSPEND) && !inOwnStore ? waitForOtherStore(each) : each)
                 .toList();
         if (failed.isEmpty()) {
             return Collections.min(actions, BY_DELAY);
         }
-        Action reported = Collections.min(
+        NextAction reported = Collections.min(
                 failed,
                 Comparator.comparing(each -> each.failure().orElseThrow().kind()));
-        if (source == Source.BROKER) {
-            Optional<Action> next =
+        if (source == EventOrigin.BROKER) {
+            Optional<NextAction> next =
                     actions.stream().filter(each -> !each.givesUp()).min(BY_DELAY);
             return next.isEmpty() ? reported : reported.with(RETRY, next.get().delay());
         }
         if (failed.stream().anyMatch(each -> each.is(SUSPEND))) {
             return reported.with(SUSPEND, reported.delay());
         }
-        if (failed.stream().anyMatch(Action::givesUp)) {
+        if (failed.stream().anyMatch(NextAction::givesUp)) {
             return reported.with(QUARANTINE, Duration.ZERO);
         }
         boolean waits = failed.stream().allMatch(each -> each.is(WAIT));
@@ -83,9 +83,9 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
                 waits ? WAIT : RETRY, Collections.max(failed, BY_DELAY).delay());
     }
 
-    private static Action waitForOtherStore(Action outage) {
+    private static NextAction waitForOtherStore(NextAction outage) {
         Failure failure = outage.failure().orElseThrow();
-        return new Action(
+        return new NextAction(
                 WAIT,
                 OTHER_STORE,
                 outage.attempts(),
@@ -98,7 +98,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     }
 
     /** What follows from a verdict for this consumer. */
-    Action decide(CallVerdict verdict, Tally tally) {
+    NextAction decide(CallVerdict verdict, AttemptCounts tally) {
         if (verdict instanceof Failure failure) {
             return afterFailure(failure, tally);
         }
@@ -125,7 +125,7 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
         return plain(verdict instanceof CallVerdict.Done ? ACK : RELEASE, tally);
     }
 
-    private Action afterFailure(Failure failure, Tally tally) {
+    private NextAction afterFailure(Failure failure, AttemptCounts tally) {
         if (parks() && failure.kind() != CallVerdict.Kind.OUTAGE) {
             return free(PARK, Duration.ZERO, failure, tally);
         }
@@ -133,27 +133,27 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
             case OUTAGE -> suspend(failure, tally);
             // A suspended row would pause its channel, and so the other tenants.
             case TENANT_UNAVAILABLE ->
-                source == Source.BROKER ? suspend(failure, tally) : free(WAIT, failure.delay(), failure, tally);
+                source == EventOrigin.BROKER ? suspend(failure, tally) : free(WAIT, failure.delay(), failure, tally);
             case WAIT, CIRCUIT_OPEN, FIRST_CALL -> free(WAIT, failure.delay(), failure, tally);
             // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
-            case NO_TENANT -> source == Source.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);
+            case NO_TENANT -> source == EventOrigin.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);
             case FAILED, PERMANENT -> useAttempt(failure, tally);
         };
     }
 
-    private Action useAttempt(Failure failure, Tally tally) {
+    private NextAction useAttempt(Failure failure, AttemptCounts tally) {
         boolean permanent = failure.kind() == CallVerdict.Kind.PERMANENT;
         int attempts = tally.attempts() + 1;
-        Action.Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
+        NextAction.Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
         boolean capped = afterLastAttempt() == RETRY_FOR_EVER && !policy.ownDelays();
         Duration delay = type == RETRY || type == RETRY_FOR_EVER
                 ? backOff(permanent ? Integer.MAX_VALUE : attempts, capped)
                 : Duration.ZERO;
-        return new Action(type, delay, attempts, Optional.of(failure));
+        return new NextAction(type, delay, attempts, Optional.of(failure));
     }
 
-    private Action.Type afterLastAttempt() {
-        if (source != Source.BROKER) {
+    private NextAction.Type afterLastAttempt() {
+        if (source != EventOrigin.BROKER) {
             return QUARANTINE;
         }
         return switch (onFailure) {
@@ -164,17 +164,17 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     }
 
     /** Whether an ordinary failure of the next call would quarantine, skip or nack the event. */
-    boolean isLastAttempt(Tally tally) {
+    boolean isLastAttempt(AttemptCounts tally) {
         return !parks()
                 && afterLastAttempt() != RETRY_FOR_EVER
                 && tally.attempts() + 1 >= policy.attempts().maxAttempts();
     }
 
     private boolean parks() {
-        return onFailure == OnFailure.PARK && source != Source.PARKED_COPY;
+        return onFailure == OnFailure.PARK && source != EventOrigin.PARKED_COPY;
     }
 
-    private Action suspend(Failure failure, Tally tally) {
+    private NextAction suspend(Failure failure, AttemptCounts tally) {
         return free(SUSPEND, backOff(tally.failures() + 1, /* capped= */ true), failure, tally);
     }
 
@@ -188,15 +188,15 @@ public record Rules(Source source, OnFailure onFailure, RetryPolicy policy, Doub
     }
 
     /** A failure that uses no attempt. */
-    private static Action free(Action.Type type, Duration delay, Failure failure, Tally tally) {
-        return new Action(type, delay, tally.attempts(), Optional.of(failure));
+    private static NextAction free(NextAction.Type type, Duration delay, Failure failure, AttemptCounts tally) {
+        return new NextAction(type, delay, tally.attempts(), Optional.of(failure));
     }
 
-    private static Action postpone(Duration delay, Tally tally) {
-        return new Action(POSTPONE, delay, tally.attempts(), Optional.empty());
+    private static NextAction postpone(Duration delay, AttemptCounts tally) {
+        return new NextAction(POSTPONE, delay, tally.attempts(), Optional.empty());
     }
 
-    private static Action plain(Action.Type type, Tally tally) {
-        return new Action(type, Duration.ZERO, tally.attempts(), Optional.empty());
+    private static NextAction plain(NextAction.Type type, AttemptCounts tally) {
+        return new NextAction(type, Duration.ZERO, tally.attempts(), Optional.empty());
     }
 }

@@ -26,10 +26,10 @@ public interface Batcher {
     };
 
     /** A job, and how many events it adds to a batch. */
-    record Part(Job.Task task, int events) {}
+    record Part(DeliveryJob.Task task, int events) {}
 
     /** Several jobs that run as one. Those that it does not finish return to their lanes, and then run singly. */
-    interface Batch extends Job.Task {
+    interface Batch extends DeliveryJob.Task {
 
         /** How far it has come. Only the last phase cannot be undone. */
         enum Phase {

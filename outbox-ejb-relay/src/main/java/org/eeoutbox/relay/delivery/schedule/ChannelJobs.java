@@ -22,7 +22,7 @@ final class ChannelJobs {
         job.source.ready(job);
         work.signal();
     });
-    final Set<Run> runs = new HashSet<>();
+    final Set<JobRun> runs = new HashSet<>();
     final CallTimes times = new CallTimes();
     final CallThreads threads;
     final LongSupplier clock;

@@ -7,17 +7,17 @@ import org.eeoutbox.OutboxStoreException;
  * Interrupts a call that was left behind when an operator discards, skips, repairs or erases the parked copy of its event. The relay
  * cannot do that, since the copy may be on another node, or behind a backlog.
  */
-record CopyCheck(ChannelJobs jobs, Run call, BooleanSupplier copyIsUnchanged) implements Job.Task {
+record CopyCheck(ChannelJobs jobs, JobRun call, BooleanSupplier copyIsUnchanged) implements DeliveryJob.Task {
 
     @Override
-    public Job.Next run(Watch watch) {
+    public DeliveryJob.Next run(CallSupervision watch) {
         try {
             if (!jobs.read(call::isLeftBehind) || !copyIsUnchanged.getAsBoolean()) {
-                return Job.Next.finish(() -> jobs.locked(() -> call.cancel(jobs.now())));
+                return DeliveryJob.Next.finish(() -> jobs.locked(() -> call.cancel(jobs.now())));
             }
         } catch (OutboxStoreException unavailable) {
             // The relay reports the outage.
         }
-        return Job.Next.AGAIN_SOON;
+        return DeliveryJob.Next.AGAIN_SOON;
     }
 }

@@ -24,15 +24,15 @@ public final class JobSource {
     }
 
     /** Adds a job behind the others of its lane. */
-    public Job submit(Object lane, Job.Task task) {
-        Job job = new Job(this, lane, task);
+    public DeliveryJob submit(Object lane, DeliveryJob.Task task) {
+        DeliveryJob job = new DeliveryJob(this, lane, task);
         jobs.locked(() -> jobs.lanes.add(job));
         return job;
     }
 
     /** Ends the wait of some of its jobs, for their delay or for the gate. The predicate runs under the lock. */
-    public void retryNow(Predicate<Job.Task> which) {
-        Predicate<Job> own = job -> job.source.equals(this) && which.test(job.task);
+    public void retryNow(Predicate<DeliveryJob.Task> which) {
+        Predicate<DeliveryJob> own = job -> job.source.equals(this) && which.test(job.task);
         jobs.locked(() -> {
             jobs.lanes.advance(own);
             jobs.lanes.releaseHeld(own);
@@ -40,7 +40,7 @@ public final class JobSource {
     }
 
     /** Has the gate asked again about some jobs that it has refused, also those of other sources. */
-    public void askGateAgain(Predicate<Job.Task> which) {
+    public void askGateAgain(Predicate<DeliveryJob.Task> which) {
         jobs.locked(() -> jobs.lanes.releaseHeld(job -> which.test(job.task)));
     }
 
@@ -74,13 +74,13 @@ public final class JobSource {
         listeners.forEach(Runnable::run);
     }
 
-    void defer(Job job, BooleanSupplier until) {
+    void defer(DeliveryJob job, BooleanSupplier until) {
         job.deferredUntil = until;
         load.incrementAndGet();
         deferred.incrementAndGet();
     }
 
-    void ready(Job job) {
+    void ready(DeliveryJob job) {
         if (job.deferredUntil == null) {
             load.incrementAndGet();
         } else {

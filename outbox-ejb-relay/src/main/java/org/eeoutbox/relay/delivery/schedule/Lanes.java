@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 /** The order of a scheduler's jobs: only the first of each lane can run, and those run in the order in which they became ready. Not thread-safe. */
 final class Lanes {
 
-    private static final Comparator<Job> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
+    private static final Comparator<DeliveryJob> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
 
-    private final Map<Object, Queue<Job>> lanes = new HashMap<>();
-    private final Queue<Job> ready = new ArrayDeque<>();
-    private final Queue<Job> delayed = new PriorityQueue<>(BY_DUE_TIME);
-    private final List<Job> held = new ArrayList<>();
-    private final Consumer<Job> onReady;
+    private final Map<Object, Queue<DeliveryJob>> lanes = new HashMap<>();
+    private final Queue<DeliveryJob> ready = new ArrayDeque<>();
+    private final Queue<DeliveryJob> delayed = new PriorityQueue<>(BY_DUE_TIME);
+    private final List<DeliveryJob> held = new ArrayList<>();
+    private final Consumer<DeliveryJob> onReady;
 
-    Lanes(Consumer<Job> onReady) {
+    Lanes(Consumer<DeliveryJob> onReady) {
         this.onReady = onReady;
     }
 
@@ -36,8 +36,8 @@ final class Lanes {
         return lanes.containsKey(lane);
     }
 
-    void add(Job job) {
-        Queue<Job> lane = lanes.computeIfAbsent(job.lane, key -> new ArrayDeque<>(1));
+    void add(DeliveryJob job) {
+        Queue<DeliveryJob> lane = lanes.computeIfAbsent(job.lane, key -> new ArrayDeque<>(1));
         lane.add(job);
         if (lane.size() == 1) {
             makeReady(job);
@@ -45,15 +45,15 @@ final class Lanes {
     }
 
     @Nullable
-    Job poll() {
+    DeliveryJob poll() {
         return ready.poll();
     }
 
     /** The first ready job that can join the batch of another. */
     @Nullable
-    Job pollBatchable(Job first) {
-        for (Iterator<Job> jobs = ready.iterator(); jobs.hasNext(); ) {
-            Job job = jobs.next();
+    DeliveryJob pollBatchable(DeliveryJob first) {
+        for (Iterator<DeliveryJob> jobs = ready.iterator(); jobs.hasNext(); ) {
+            DeliveryJob job = jobs.next();
             if (job.batchable(1) > 0 && job.canShareBatchWith(first)) {
                 jobs.remove();
                 return job;
@@ -67,18 +67,18 @@ final class Lanes {
     }
 
     /** The jobs of a lane, from its first. */
-    Iterable<Job> of(Job first) {
+    Iterable<DeliveryJob> of(DeliveryJob first) {
         return requireNonNull(lanes.get(first.lane));
     }
 
     /** Lets the next job of the lane run. */
-    void finish(Job job) {
+    void finish(DeliveryJob job) {
         finish(job, 1);
     }
 
     /** Removes so many of a lane's jobs, or none, and lets the next run. */
-    void finish(Job first, int jobs) {
-        Queue<Job> lane = requireNonNull(lanes.get(first.lane));
+    void finish(DeliveryJob first, int jobs) {
+        Queue<DeliveryJob> lane = requireNonNull(lanes.get(first.lane));
         for (int i = 0; i < jobs; i++) {
             lane.remove();
         }
@@ -89,7 +89,7 @@ final class Lanes {
         }
     }
 
-    void delay(Job job, long until) {
+    void delay(DeliveryJob job, long until) {
         job.dueAt = until;
         delayed.add(job);
     }
@@ -103,25 +103,26 @@ final class Lanes {
     }
 
     /** Makes some delayed jobs ready before they are due. */
-    void advance(Predicate<Job> which) {
-        List<Job> early = delayed.stream().filter(which).sorted(BY_DUE_TIME).toList();
+    void advance(Predicate<DeliveryJob> which) {
+        List<DeliveryJob> early =
+                delayed.stream().filter(which).sorted(BY_DUE_TIME).toList();
         delayed.removeAll(Set.copyOf(early));
         early.forEach(this::makeReady);
     }
 
     /** Sets a job aside that was about to run. Its lane waits with it. */
-    void hold(Job job) {
+    void hold(DeliveryJob job) {
         held.add(job);
     }
 
-    void releaseHeld(Predicate<Job> which) {
-        Map<Boolean, List<Job>> released = held.stream().collect(Collectors.partitioningBy(which));
+    void releaseHeld(Predicate<DeliveryJob> which) {
+        Map<Boolean, List<DeliveryJob>> released = held.stream().collect(Collectors.partitioningBy(which));
         held.clear();
         held.addAll(requireNonNull(released.get(false)));
         requireNonNull(released.get(true)).forEach(this::makeReady);
     }
 
-    void makeReady(Job job) {
+    void makeReady(DeliveryJob job) {
         ready.add(job);
         onReady.accept(job);
     }

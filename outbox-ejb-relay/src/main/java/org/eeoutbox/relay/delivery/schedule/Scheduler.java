@@ -26,7 +26,7 @@ public final class Scheduler {
 
     private final ConsumerSettings settings;
     private final Batcher batcher;
-    private final Gate gate;
+    private final JobGate gate;
     private final ChannelJobs jobs;
     private final List<JobSource> sources = new CopyOnWriteArrayList<>();
     private final Watchdog watchdog;
@@ -35,7 +35,7 @@ public final class Scheduler {
     private boolean supervisorIsIdle;
 
     public Scheduler(
-            ConsumerSettings settings, CallThreads threads, LongSupplier nanoClock, Batcher batcher, Gate gate) {
+            ConsumerSettings settings, CallThreads threads, LongSupplier nanoClock, Batcher batcher, JobGate gate) {
         this.settings = settings;
         this.batcher = batcher;
         this.gate = gate;
@@ -65,7 +65,7 @@ public final class Scheduler {
     }
 
     /** Interrupts the job's call, and lets it begin no other. */
-    public void cancel(Job job) {
+    public void cancel(DeliveryJob job) {
         jobs.locked(() -> {
             job.cancelled = true;
             jobs.runs.stream().filter(run -> run.has(job)).forEach(run -> run.cancel(jobs.now()));
@@ -87,7 +87,7 @@ public final class Scheduler {
     }
 
     /** The job's current call, if it is in one. */
-    public Optional<SlowCall> progress(Job job) {
+    public Optional<SlowCall> progress(DeliveryJob job) {
         return describe(run -> run.has(job)).stream().findFirst();
     }
 
@@ -102,7 +102,7 @@ public final class Scheduler {
     }
 
     /** Whether the job waits until its consumer can take a call. */
-    public boolean isDeferred(Job job) {
+    public boolean isDeferred(DeliveryJob job) {
         return jobs.read(() -> job.deferredUntil != null);
     }
 
@@ -111,7 +111,7 @@ public final class Scheduler {
         return describe(run -> run.exceeds(settings.slowAfter(), jobs.now()));
     }
 
-    private List<SlowCall> describe(Predicate<Run> which) {
+    private List<SlowCall> describe(Predicate<JobRun> which) {
         return jobs.read(() -> jobs.runs.stream()
                 .filter(which)
                 .flatMap(run -> run.describe(jobs.now()).stream())
@@ -120,7 +120,7 @@ public final class Scheduler {
 
     private void serve(Executor context) {
         try {
-            for (Run run = take(); run != null; run = take()) {
+            for (JobRun run = take(); run != null; run = take()) {
                 execute(run, context);
             }
         } finally {
@@ -132,15 +132,15 @@ public final class Scheduler {
     }
 
     /** Null if this thread is to end. */
-    private @Nullable Run take() {
+    private @Nullable JobRun take() {
         jobs.lock.lock();
         try {
             while (!jobs.stopped && jobs.threads.keepAliveNanos() > 0) {
                 int idle = jobs.threads.wanted() - jobs.runs.size() - 1;
-                Job job = idle < 0 ? null : nextJob();
+                DeliveryJob job = idle < 0 ? null : nextJob();
                 if (job != null) {
-                    Run run = new Run(
-                            job, Group.gather(job, jobs.lanes, batcher, idle), Thread.currentThread(), jobs.now());
+                    JobRun run = new JobRun(
+                            job, JobGroup.gather(job, jobs.lanes, batcher, idle), Thread.currentThread(), jobs.now());
                     job.tried = true;
                     jobs.runs.add(run);
                     if (job.task.needsSpareThread()) {
@@ -162,8 +162,8 @@ public final class Scheduler {
     }
 
     /** Sets aside the jobs that the gate refuses. The supervisor announces the capacity that they free. */
-    private @Nullable Job nextJob() {
-        Job job = jobs.lanes.poll();
+    private @Nullable DeliveryJob nextJob() {
+        DeliveryJob job = jobs.lanes.poll();
         while (job != null && !gate.mayStart(job.task, job.source)) {
             jobs.lanes.hold(job);
             job.source.load.decrementAndGet();
@@ -175,8 +175,8 @@ public final class Scheduler {
     }
 
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
-    private void execute(Run run, Executor context) {
-        Execution execution = new Execution(jobs, watchdog, run);
+    private void execute(JobRun run, Executor context) {
+        JobRunner execution = new JobRunner(jobs, watchdog, run);
         try {
             Thread.interrupted();
             context.execute(execution);
@@ -194,7 +194,7 @@ public final class Scheduler {
         sources.forEach(JobSource::announceCapacity);
     }
 
-    private void release(Run run, Job.Next next) {
+    private void release(JobRun run, DeliveryJob.Next next) {
         jobs.runs.remove(run);
         run.reportTo(batcher, jobs.now());
         endDeferrals();
@@ -236,7 +236,7 @@ public final class Scheduler {
     private boolean endDeferrals() {
         for (JobSource source : sources) {
             if (source.hasDeferredJobs()) {
-                jobs.lanes.advance(Job::isDeferralOver);
+                jobs.lanes.advance(DeliveryJob::isDeferralOver);
                 return true;
             }
         }

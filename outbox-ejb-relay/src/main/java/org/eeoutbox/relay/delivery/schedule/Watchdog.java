@@ -24,10 +24,10 @@ final class Watchdog {
     private final ChannelJobs jobs;
     private final ConsumerSettings settings;
     private final Batcher batcher;
-    private final Gate gate;
+    private final JobGate gate;
     private final LogLimiter limiter;
 
-    Watchdog(ChannelJobs jobs, ConsumerSettings settings, Batcher batcher, Gate gate) {
+    Watchdog(ChannelJobs jobs, ConsumerSettings settings, Batcher batcher, JobGate gate) {
         this.jobs = jobs;
         this.settings = settings;
         this.batcher = batcher;
@@ -36,28 +36,32 @@ final class Watchdog {
     }
 
     /** Starts to time a call, unless it would overtake its own earlier call, which is still running on another thread. */
-    Watch.Admission begin(Run run, Call call, CallTerms terms, long now) {
+    CallSupervision.Admission begin(JobRun run, Call call, CallTerms terms, long now) {
         if (jobs.stopped || run.cancelled || run.job.cancelled || run.isOverdue(settings.slowAfter(), now)) {
-            return Watch.Admission.WITHDRAWN;
+            return CallSupervision.Admission.WITHDRAWN;
         }
-        for (Run other : jobs.threads.slow() > 0 ? jobs.runs : List.<Run>of()) {
+        for (JobRun other : jobs.threads.slow() > 0 ? jobs.runs : List.<JobRun>of()) {
             if (other.isStuckIn(call)) {
                 if (other.group != null) {
-                    return hasTimedOut(other, now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_IN_BATCH;
+                    return hasTimedOut(other, now)
+                            ? CallSupervision.Admission.STILL_RUNNING
+                            : CallSupervision.Admission.STILL_IN_BATCH;
                 }
-                return other.ignoresInterrupt(now) ? Watch.Admission.STILL_RUNNING : Watch.Admission.STILL_BEHIND;
+                return other.ignoresInterrupt(now)
+                        ? CallSupervision.Admission.STILL_RUNNING
+                        : CallSupervision.Admission.STILL_BEHIND;
             }
         }
         run.begin(call, terms, now);
         moveApartIfDue(run, now);
-        return Watch.Admission.GRANTED;
+        return CallSupervision.Admission.GRANTED;
     }
 
-    private boolean hasTimedOut(Run run, long now) {
+    private boolean hasTimedOut(JobRun run, long now) {
         return settings.timeout().filter(limit -> run.hasTimedOut(limit, now)).isPresent();
     }
 
-    void inspect(Run run, long now) {
+    void inspect(JobRun run, long now) {
         if (hasTimedOut(run, now)) {
             if (run.exceeds(settings.slowAfter(), now)) {
                 // After the interrupt, the thread's stack no longer shows where the call has waited.
@@ -97,13 +101,13 @@ final class Watchdog {
     }
 
     /** Gives a run's place to a spare thread. */
-    void replace(Run run) {
+    void replace(JobRun run) {
         freePlace(run);
         gate.becameSlow(run.job.task);
     }
 
     /** Gives a run's place to a thread of its consumer's own, which leaves the spare threads to the other consumers. */
-    private void moveApartIfDue(Run run, long now) {
+    private void moveApartIfDue(JobRun run, long now) {
         if (run.mustMoveApart(now)) {
             gate.movedApart(run.job.task, run.slow);
             freePlace(run);
@@ -112,7 +116,7 @@ final class Watchdog {
         }
     }
 
-    private void freePlace(Run run) {
+    private void freePlace(JobRun run) {
         if (!run.slow) {
             run.slow = true;
             jobs.threads.addSlow(1);
@@ -123,7 +127,7 @@ final class Watchdog {
         jobs.work.signal();
     }
 
-    private void abandon(Run run) {
+    private void abandon(JobRun run) {
 
         if (run.group != null) {
             abort(run, run.group);
@@ -135,7 +139,7 @@ final class Watchdog {
     }
 
     /** Hands the job of a call that hangs to another thread. */
-    private void runElsewhere(Run run) {
+    private void runElsewhere(JobRun run) {
         run.abandoned = true;
         jobs.lanes.makeReady(run.job);
     }
@@ -144,7 +148,7 @@ final class Watchdog {
      * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. While that
      * is not done, the jobs stay with the batch, and it is tried again every second.
      */
-    private void abort(Run run, Group group) {
+    private void abort(JobRun run, JobGroup group) {
         batcher.pause();
         BooleanSupplier releaseLocks = group.batch().abort();
         Runnable releaseJobs = () -> {
@@ -178,11 +182,11 @@ final class Watchdog {
                         "Set '" + settings.key("timeout") + "', and give the consumers' clients timeouts of their own");
     }
 
-    private void logSlowIfDue(Run run, long now) {
+    private void logSlowIfDue(JobRun run, long now) {
         run.describe(now).filter(call -> run.isReportDue(now)).ifPresent(call -> logSlow(call, run));
     }
 
-    private void logSlow(SlowCall call, Run run) {
+    private void logSlow(SlowCall call, JobRun run) {
         ConsumerLog.SLOW.limited(
                 limiter,
                 call.method(),

@@ -29,7 +29,7 @@ import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.rules.Source;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class ChannelSubscriberTest {
         var consumers = new ChannelSubscriber.Consumers(
                 message -> (Envelope) ((Message<?>) message).getPayload(),
                 event -> TestDeliveries.of(
-                        TestDeliveries.twoAttempts(Source.BROKER, action, retryDelay),
+                        TestDeliveries.twoAttempts(EventOrigin.BROKER, action, retryDelay),
                         watch -> consumer.apply(event.get())
                                 .map(TestDeliveries::failure)
                                 .orElse(CallVerdict.DONE)),

@@ -29,10 +29,10 @@ import org.eeoutbox.relay.delivery.TestDeliveries;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.rules.Source;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,10 +58,10 @@ class SubscriberFailuresTest {
     }
 
     /** Allows two attempts, and counts each retry as a stall. */
-    private ChannelSubscriber subscriber(OnFailure action, Function<Watch, CallVerdict> consumer) {
+    private ChannelSubscriber subscriber(OnFailure action, Function<CallSupervision, CallVerdict> consumer) {
         scheduler.start();
         Delivery delivery = TestDeliveries.of(
-                TestDeliveries.twoAttempts(Source.BROKER, action, Duration.ofMillis(1)),
+                TestDeliveries.twoAttempts(EventOrigin.BROKER, action, Duration.ofMillis(1)),
                 consumer,
                 () -> steps.add("skip after " + calls));
         return new ChannelSubscriber(
@@ -71,7 +71,7 @@ class SubscriberFailuresTest {
                 message -> partition);
     }
 
-    private ChannelSubscriber deliver(OnFailure action, Function<Watch, CallVerdict> consumer) {
+    private ChannelSubscriber deliver(OnFailure action, Function<CallSupervision, CallVerdict> consumer) {
         ChannelSubscriber subscriber = subscriber(action, consumer);
         subscriber.onNext(Message.of("payload", () -> respond("ack"), cause -> respond("nack")));
         return subscriber;
@@ -83,7 +83,7 @@ class SubscriberFailuresTest {
     }
 
     /** Fails so many times, and then succeeds. */
-    private Function<Watch, CallVerdict> failing(int times, Throwable cause) {
+    private Function<CallSupervision, CallVerdict> failing(int times, Throwable cause) {
         return watch -> calls.incrementAndGet() > times ? CallVerdict.DONE : TestDeliveries.failure(cause);
     }
 
@@ -232,7 +232,7 @@ class SubscriberFailuresTest {
             watch.end();
             partition.revoke();
             steps.add("revoked");
-            if (watch.begin(TestCalls.of("7"), CallTerms.ORDINARY) == Watch.Admission.WITHDRAWN) {
+            if (watch.begin(TestCalls.of("7"), CallTerms.ORDINARY) == CallSupervision.Admission.WITHDRAWN) {
                 return CallVerdict.ABANDONED;
             }
             steps.add("second call");

@@ -22,11 +22,11 @@ import org.eeoutbox.relay.consumer.IsolationSettings;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Arrival;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.eeoutbox.relay.delivery.rules.Entry;
+import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.Source;
 import org.eeoutbox.relay.engine.RelayConfig;
 
 /**
@@ -52,7 +52,7 @@ final class ModelNode {
 
     static final class ModelCall {
         Event event;
-        Entry entry;
+        ConsumerProgress entry;
         ConsumerTurn turn;
         Reply reply;
         long since;
@@ -195,10 +195,10 @@ final class ModelNode {
         return true;
     }
 
-    private Entry entry(Event event) {
+    private ConsumerProgress entry(Event event) {
         var retry = new RelayConfig.Retry(traffic.attempts(), Duration.ofSeconds(1), Duration.ofMinutes(5));
-        Source source = event.kind == CallSubject.Kind.EVENT ? Source.LOCAL : Source.PARKED_COPY;
-        return new Entry(
+        EventOrigin source = event.kind == CallSubject.Kind.EVENT ? EventOrigin.LOCAL : EventOrigin.PARKED_COPY;
+        return new ConsumerProgress(
                 "billing",
                 new Rules(source, OnFailure.PARK, RetryPolicy.of(retry), () -> 0.5),
                 event.attempts,
@@ -242,12 +242,12 @@ final class ModelNode {
         promises.ended(call, now);
     }
 
-    private void settle(Event event, Action action) {
+    private void settle(Event event, NextAction action) {
         event.attempts = action.attempts();
-        if (action.is(Action.Type.PARK)) {
+        if (action.is(NextAction.Type.PARK)) {
             event.kind = event.calls == 0 ? CallSubject.Kind.DIVERTED_COPY : CallSubject.Kind.NEW_COPY;
             copies.add(event);
-        } else if (action.is(Action.Type.QUARANTINE)) {
+        } else if (action.is(NextAction.Type.QUARANTINE)) {
             quarantined.add(event.arrival);
             promises.quarantined(event, now);
         } else {

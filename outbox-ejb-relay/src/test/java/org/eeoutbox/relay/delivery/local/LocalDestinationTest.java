@@ -30,15 +30,15 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
-import org.eeoutbox.relay.delivery.rules.Action;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
+import org.eeoutbox.relay.delivery.rules.EventOrigin;
+import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
-import org.eeoutbox.relay.delivery.rules.Source;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.SendResult;
@@ -67,13 +67,13 @@ class LocalDestinationTest {
         return new OutboxEvent(UUID.randomUUID(), message, OptionalLong.of(1), OptionalLong.of(0), Instant.EPOCH, 0, 1);
     }
 
-    private LocalDestination destination(Function<Watch, CallVerdict> consumer) {
+    private LocalDestination destination(Function<CallSupervision, CallVerdict> consumer) {
         Parking parking = (Parking) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Parking.class}, (proxy, method, all) -> unchanged.get());
         Function<LocalRow, Delivery> delivery = row -> {
             rows.add(row);
             return TestDeliveries.of(
-                    TestDeliveries.twoAttempts(Source.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), consumer);
+                    TestDeliveries.twoAttempts(EventOrigin.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), consumer);
         };
         return new LocalDestination(
                 "orders",
@@ -91,7 +91,7 @@ class LocalDestinationTest {
         return claim;
     }
 
-    private SendResult outcome(Function<Watch, CallVerdict> consumer) {
+    private SendResult outcome(Function<CallSupervision, CallVerdict> consumer) {
         send(destination(consumer), 0);
         await().pollInterval(Duration.ofMillis(1)).until(result::isDone);
         return result.join();
@@ -125,24 +125,24 @@ class LocalDestinationTest {
         assertThat(nack.retryAfter().orElseThrow()).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1));
     }
 
-    private static Action action(Action.Type type, Kind kind, int seconds) {
-        return new Action(
+    private static NextAction action(NextAction.Type type, Kind kind, int seconds) {
+        return new NextAction(
                 type, Duration.ofSeconds(seconds), 0, Optional.of(new Failure(kind, kind.name(), new IOException())));
     }
 
-    private static String nack(boolean inOwnStore, Action... actions) {
+    private static String nack(boolean inOwnStore, NextAction... actions) {
         Decided nack = (Decided)
-                Rules.combine(Source.LOCAL, List.of(actions), inOwnStore).toResult();
+                Rules.combine(EventOrigin.LOCAL, List.of(actions), inOwnStore).toResult();
         return nack.receiver() + " " + nack.kind() + " "
                 + nack.retryAfter().map(Duration::toString).orElse("quarantined");
     }
 
     @Test
     void theConsumersOfOneRowShareItsCountAndItsDelay() {
-        Action wait = action(Action.Type.WAIT, Kind.WAIT, 9);
-        Action retry = action(Action.Type.RETRY, Kind.FAILED, 4);
-        Action last = action(Action.Type.QUARANTINE, Kind.PERMANENT, 0);
-        Action outage = action(Action.Type.SUSPEND, Kind.OUTAGE, 1);
+        NextAction wait = action(NextAction.Type.WAIT, Kind.WAIT, 9);
+        NextAction retry = action(NextAction.Type.RETRY, Kind.FAILED, 4);
+        NextAction last = action(NextAction.Type.QUARANTINE, Kind.PERMANENT, 0);
+        NextAction outage = action(NextAction.Type.SUSPEND, Kind.OUTAGE, 1);
 
         assertThat(nack(true, wait)).isEqualTo("WAIT WAIT PT9S");
         assertThat(nack(true, wait, retry)).isEqualTo("FAILED ATTEMPT PT9S");

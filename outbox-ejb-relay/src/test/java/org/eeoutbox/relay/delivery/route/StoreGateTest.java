@@ -17,12 +17,12 @@ import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
-import org.eeoutbox.relay.delivery.schedule.Gate;
-import org.eeoutbox.relay.delivery.schedule.Job;
+import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
+import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
-import org.eeoutbox.relay.delivery.schedule.Watch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class StoreGateTest {
             new TenantGate(gate, settings, 1, clock::get));
     private final JobSource source = scheduler.newSource();
 
-    private final class Work implements StoreGate.Task, Affinity {
+    private final class Work implements StoreGate.Task, StoreAffinity {
         private final String name;
         private final Runnable body;
         private final boolean outage;
@@ -67,14 +67,14 @@ class StoreGateTest {
         }
 
         @Override
-        public Job.Next run(Watch watch) {
+        public DeliveryJob.Next run(CallSupervision watch) {
             begun.add(name);
             body.run();
-            return Job.Next.finish(() -> {});
+            return DeliveryJob.Next.finish(() -> {});
         }
 
         @Override
-        public Affinity affinity() {
+        public StoreAffinity affinity() {
             return this;
         }
 
@@ -171,7 +171,7 @@ class StoreGateTest {
 
     @Test
     void callsThatRunApartDoNotCountAgainstTheirTenantButPutItsStoreInDoubt() {
-        TenantGate tenants = new TenantGate(Gate.OPEN, settings, 1, clock::get);
+        TenantGate tenants = new TenantGate(JobGate.OPEN, settings, 1, clock::get);
         for (int call = 0; call < 6; call++) {
             Work work = new Work("a" + call, acme, () -> {}, false);
             boolean wasSlow = call % 2 == 0;

@@ -30,19 +30,19 @@ class FailuresPageTest {
         List<String> cells = row(kind);
 
         assertThat(cells.get(0))
-                .isEqualTo(steps(kind, Source.LOCAL, OnFailure.PARK))
-                .isEqualTo(steps(kind, Source.BROKER, OnFailure.PARK));
+                .isEqualTo(steps(kind, EventOrigin.LOCAL, OnFailure.PARK))
+                .isEqualTo(steps(kind, EventOrigin.BROKER, OnFailure.PARK));
         if (kind == Kind.CIRCUIT_OPEN || kind == Kind.FIRST_CALL) {
             assertThat(cells.subList(1, cells.size())).hasSize(4).containsOnly("needs `park`");
             return;
         }
         assertThat(List.of(OnFailure.RETRY, OnFailure.SKIP, OnFailure.NACK))
-                .allSatisfy(onFailure -> assertThat(cells.get(1)).isEqualTo(steps(kind, Source.LOCAL, onFailure)));
+                .allSatisfy(onFailure -> assertThat(cells.get(1)).isEqualTo(steps(kind, EventOrigin.LOCAL, onFailure)));
         assertThat(cells.subList(2, cells.size()))
                 .containsExactly(
-                        steps(kind, Source.BROKER, OnFailure.RETRY),
-                        steps(kind, Source.BROKER, OnFailure.SKIP),
-                        steps(kind, Source.BROKER, OnFailure.NACK));
+                        steps(kind, EventOrigin.BROKER, OnFailure.RETRY),
+                        steps(kind, EventOrigin.BROKER, OnFailure.SKIP),
+                        steps(kind, EventOrigin.BROKER, OnFailure.NACK));
     }
 
     private static List<String> row(Kind kind) throws IOException {
@@ -66,16 +66,16 @@ class FailuresPageTest {
     }
 
     /** Fails an event until it has no attempts left, and names what happens on the way. */
-    private static String steps(Kind kind, Source source, OnFailure onFailure) {
+    private static String steps(Kind kind, EventOrigin source, OnFailure onFailure) {
         Rules rules = new Rules(source, onFailure, POLICY, () -> 1);
         Failure failure = new Failure(kind, "billing", new IOException(), Duration.ofSeconds(1));
         Set<String> steps = new LinkedHashSet<>();
-        Tally tally = new Tally(0, 0, 0, 0);
+        AttemptCounts tally = new AttemptCounts(0, 0, 0, 0);
         for (int call = 0; call < ATTEMPTS; call++) {
-            Action action = rules.decide(failure, tally);
+            NextAction action = rules.decide(failure, tally);
             switch (action.type()) {
                 case PARK -> {
-                    return "parked, " + steps(kind, Source.PARKED_COPY, onFailure);
+                    return "parked, " + steps(kind, EventOrigin.PARKED_COPY, onFailure);
                 }
                 case RETRY_FOR_EVER, SUSPEND -> {
                     return "retried for ever";

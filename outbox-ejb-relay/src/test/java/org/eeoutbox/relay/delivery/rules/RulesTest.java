@@ -111,15 +111,15 @@ class RulesTest {
             PERMANENT        | PARKED_COPY       | PARK            | 0      | QUARANTINE     | PT0S     | 1
             """)
     void theTable(
-            String name, String sources, String settings, int before, Action.Type type, Duration delay, int used) {
-        assertThat(each(Source.class, sources)).isNotEmpty();
+            String name, String sources, String settings, int before, NextAction.Type type, Duration delay, int used) {
+        assertThat(each(EventOrigin.class, sources)).isNotEmpty();
         assertThat(each(OnFailure.class, settings)).isNotEmpty();
         CallVerdict verdict = verdict(name);
-        for (Source source : each(Source.class, sources)) {
+        for (EventOrigin source : each(EventOrigin.class, sources)) {
             for (OnFailure onFailure : each(OnFailure.class, settings)) {
                 Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> 1);
 
-                Action action = rules.decide(verdict, after(rules, verdict, before));
+                NextAction action = rules.decide(verdict, after(rules, verdict, before));
 
                 assertThat(List.of(action.type(), action.delay(), action.attempts()))
                         .as("%s with %s", source, onFailure)
@@ -128,8 +128,8 @@ class RulesTest {
         }
     }
 
-    private static Tally after(Rules rules, CallVerdict verdict, int times) {
-        Tally tally = new Tally(0, 0, 0, 0);
+    private static AttemptCounts after(Rules rules, CallVerdict verdict, int times) {
+        AttemptCounts tally = new AttemptCounts(0, 0, 0, 0);
         for (int i = 0; i < times; i++) {
             tally = tally.after(verdict, rules.decide(verdict, tally));
         }
@@ -139,11 +139,11 @@ class RulesTest {
     @Test
     void anAttemptIsTheLastExactlyIfItsFailureGivesTheEventUp() {
         CallVerdict failed = failure(Kind.FAILED);
-        for (Source source : Source.values()) {
+        for (EventOrigin source : EventOrigin.values()) {
             for (OnFailure onFailure : OnFailure.values()) {
                 Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> 1);
                 for (int before = 0; before < 12; before++) {
-                    Tally tally = after(rules, failed, before);
+                    AttemptCounts tally = after(rules, failed, before);
                     assertThat(rules.isLastAttempt(tally))
                             .as("%s with %s after %s", source, onFailure, before)
                             .isEqualTo(rules.decide(failed, tally).givesUp());
@@ -162,7 +162,7 @@ class RulesTest {
         "PARKED_COPY, PARK, 1, 511",
         "BROKER, RETRY, 1, 151"
     })
-    void attemptsThatEndTakeFourToNineMinutes(Source source, OnFailure onFailure, double jitter, long seconds) {
+    void attemptsThatEndTakeFourToNineMinutes(EventOrigin source, OnFailure onFailure, double jitter, long seconds) {
         Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> jitter);
         CallVerdict failed = failure(Kind.FAILED);
 
@@ -176,28 +176,29 @@ class RulesTest {
 
     @Test
     void aConsumersOwnDelaysAreNotCutToThirtySecondsExceptInAnOutage() {
-        Rules rules = new Rules(Source.BROKER, OnFailure.RETRY, new RetryPolicy(DEFAULTS, true, List.of()), () -> 1);
-        Tally late = new Tally(1000, 1000, 0, 0);
+        Rules rules =
+                new Rules(EventOrigin.BROKER, OnFailure.RETRY, new RetryPolicy(DEFAULTS, true, List.of()), () -> 1);
+        AttemptCounts late = new AttemptCounts(1000, 1000, 0, 0);
 
         assertThat(rules.decide(failure(Kind.FAILED), late).delay()).isEqualTo(DEFAULTS.maxDelay());
         assertThat(rules.decide(failure(Kind.OUTAGE), late).delay()).isEqualTo(Duration.ofSeconds(30));
     }
 
-    private static Action action(Action.Type type, CallVerdict.Kind kind, int seconds) {
+    private static NextAction action(NextAction.Type type, CallVerdict.Kind kind, int seconds) {
         CallVerdict.Failure failure = new CallVerdict.Failure(kind, kind.name(), new IllegalStateException());
-        return new Action(type, Duration.ofSeconds(seconds), 0, Optional.of(failure));
+        return new NextAction(type, Duration.ofSeconds(seconds), 0, Optional.of(failure));
     }
 
     @Test
     void aMessageIsSkippedOnlyWhenAllItsConsumersHaveRunOutOfAttempts() {
-        Action skip = action(Action.Type.SKIP, CallVerdict.Kind.PERMANENT, 0);
-        Action retry = action(Action.Type.RETRY, CallVerdict.Kind.FAILED, 4);
-        Action wait = action(Action.Type.WAIT, CallVerdict.Kind.WAIT, 9);
+        NextAction skip = action(NextAction.Type.SKIP, CallVerdict.Kind.PERMANENT, 0);
+        NextAction retry = action(NextAction.Type.RETRY, CallVerdict.Kind.FAILED, 4);
+        NextAction wait = action(NextAction.Type.WAIT, CallVerdict.Kind.WAIT, 9);
 
-        Action next = Rules.combine(Source.BROKER, List.of(wait, skip, retry), true);
+        NextAction next = Rules.combine(EventOrigin.BROKER, List.of(wait, skip, retry), true);
 
-        assertThat(next.type()).isEqualTo(Action.Type.RETRY);
+        assertThat(next.type()).isEqualTo(NextAction.Type.RETRY);
         assertThat(next.delay()).isEqualTo(retry.delay());
-        assertThat(Rules.combine(Source.BROKER, List.of(skip, skip), true)).isEqualTo(skip);
+        assertThat(Rules.combine(EventOrigin.BROKER, List.of(skip, skip), true)).isEqualTo(skip);
     }
 }

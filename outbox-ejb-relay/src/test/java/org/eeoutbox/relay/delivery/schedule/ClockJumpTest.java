@@ -38,13 +38,13 @@ class ClockJumpTest {
         source.submit(
                 name,
                 watch -> retried.getAndSet(true)
-                        ? Job.Next.finish(() -> finished.add(name))
-                        : Job.Next.retryAfter(delay.toNanos()));
+                        ? DeliveryJob.Next.finish(() -> finished.add(name))
+                        : DeliveryJob.Next.retryAfter(delay.toNanos()));
     }
 
     /** Runs behind all jobs that are ready. */
     private void finish(String name) {
-        source.submit(name, watch -> Job.Next.finish(() -> finished.add(name)));
+        source.submit(name, watch -> DeliveryJob.Next.finish(() -> finished.add(name)));
         await().atMost(Duration.ofMinutes(1)).until(() -> finished.contains(name));
     }
 

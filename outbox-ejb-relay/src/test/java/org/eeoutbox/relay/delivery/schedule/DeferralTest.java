@@ -40,19 +40,19 @@ class DeferralTest {
             new CallThreads(1, 1, 1, Thread::new),
             clock::get,
             Batcher.NONE,
-            new Gate() {
+            new JobGate() {
                 @Override
-                public boolean mayStart(Job.Task task, JobSource source) {
+                public boolean mayStart(DeliveryJob.Task task, JobSource source) {
                     return true;
                 }
 
                 @Override
-                public void becameSlow(Job.Task task) {
+                public void becameSlow(DeliveryJob.Task task) {
                     steps.add("slow");
                 }
 
                 @Override
-                public void movedApart(Job.Task task, boolean wasSlow) {
+                public void movedApart(DeliveryJob.Task task, boolean wasSlow) {
                     steps.add("apart " + wasSlow);
                 }
             });
@@ -69,22 +69,22 @@ class DeferralTest {
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(condition);
     }
 
-    private Job submitCopy(String id) {
+    private DeliveryJob submitCopy(String id) {
         return copies.submit(id, watch -> {
             runs.incrementAndGet();
             boolean hasRoom = room.tryAcquire();
-            Watch.Admission admission = watch.begin(TestCalls.of(id), hasRoom ? SUSPECT : CallTerms.ORDINARY);
-            if (admission == Watch.Admission.GRANTED && !hasRoom) {
+            CallSupervision.Admission admission = watch.begin(TestCalls.of(id), hasRoom ? SUSPECT : CallTerms.ORDINARY);
+            if (admission == CallSupervision.Admission.GRANTED && !hasRoom) {
                 watch.end();
                 watch.defer(() -> room.availablePermits() > 0);
-                return Job.Next.retryAfter(0);
+                return DeliveryJob.Next.retryAfter(0);
             }
-            if (admission == Watch.Admission.GRANTED) {
+            if (admission == CallSupervision.Admission.GRANTED) {
                 gate.acquireUninterruptibly();
                 watch.end();
                 room.release();
             }
-            return Job.Next.finish(() -> steps.add(id + " " + admission));
+            return DeliveryJob.Next.finish(() -> steps.add(id + " " + admission));
         });
     }
 
@@ -92,10 +92,10 @@ class DeferralTest {
     void aDeferredJobTakesNoThreadAndOnlyItsOwnSourcesCapacity() {
         scheduler.start();
         submitCopy("1");
-        Job second = submitCopy("2");
+        DeliveryJob second = submitCopy("2");
         eventually(() -> scheduler.isDeferred(second));
 
-        events.submit("event", watch -> Job.Next.finish(() -> steps.add("event")));
+        events.submit("event", watch -> DeliveryJob.Next.finish(() -> steps.add("event")));
 
         eventually(() -> steps.contains("event"));
         assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(0, 1);
@@ -114,7 +114,7 @@ class DeferralTest {
     void aCancelledJobStopsWaiting() {
         scheduler.start();
         submitCopy("1");
-        Job second = submitCopy("2");
+        DeliveryJob second = submitCopy("2");
         eventually(() -> scheduler.isDeferred(second));
 
         scheduler.cancel(second);
@@ -126,11 +126,11 @@ class DeferralTest {
     void aJobRunsAgainWhenItsConditionHoldsAndAtTheLatestAfterTenSeconds() {
         AtomicBoolean due = new AtomicBoolean();
         scheduler.start();
-        Job job = copies.submit("1", watch -> {
+        DeliveryJob job = copies.submit("1", watch -> {
             due.set(false);
             watch.defer(due::get);
             runs.incrementAndGet();
-            return Job.Next.retryAfter(0);
+            return DeliveryJob.Next.retryAfter(0);
         });
         eventually(() -> scheduler.isDeferred(job));
 

@@ -21,29 +21,30 @@ class LeftBehindCallTest {
             jobs,
             TestSettings.of(OnFailure.PARK, OptionalInt.empty(), Duration.ofSeconds(5), 1, Optional.empty()),
             Batcher.NONE,
-            Gate.OPEN);
+            JobGate.OPEN);
 
-    private static Run newRun() {
-        return new Run(new Job(null, "lane", watch -> Job.Next.retryAfter(0)), new Thread(), 0);
+    private static JobRun newRun() {
+        return new JobRun(new DeliveryJob(null, "lane", watch -> DeliveryJob.Next.retryAfter(0)), new Thread(), 0);
     }
 
     /** STILL_RUNNING uses one of the copy's attempts without a call. */
     @Test
     void aCopyWaitsForItsOwnInterruptedCallForASecond() {
         Call call = TestCalls.of("1");
-        Run leftBehind = newRun();
+        JobRun leftBehind = newRun();
         leftBehind.begin(call, CallTerms.ORDINARY, 0);
         leftBehind.abandoned = true;
         threads.addSlow(1);
         jobs.runs.add(leftBehind);
-        Run copy = newRun();
-        assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 60 * SECOND)).isEqualTo(Watch.Admission.STILL_BEHIND);
+        JobRun copy = newRun();
+        assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 60 * SECOND))
+                .isEqualTo(CallSupervision.Admission.STILL_BEHIND);
 
         leftBehind.interrupt(60 * SECOND);
 
         assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 61 * SECOND - 1))
-                .isEqualTo(Watch.Admission.STILL_BEHIND);
+                .isEqualTo(CallSupervision.Admission.STILL_BEHIND);
         assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 61 * SECOND))
-                .isEqualTo(Watch.Admission.STILL_RUNNING);
+                .isEqualTo(CallSupervision.Admission.STILL_RUNNING);
     }
 }

@@ -39,11 +39,11 @@ class SchedulerThreadsTest {
     private JobSource source;
 
     /** One call, which lasts until it is released or interrupted. */
-    private final class Blocking implements Job.Task {
+    private final class Blocking implements DeliveryJob.Task {
         final Semaphore release = new Semaphore(0);
         final String id;
         final Call call;
-        final Job job;
+        final DeliveryJob job;
 
         Blocking(String id) {
             this.id = id;
@@ -53,9 +53,9 @@ class SchedulerThreadsTest {
         }
 
         @Override
-        public Job.Next run(Watch watch) {
-            if (watch.begin(call, CallTerms.ORDINARY) != Watch.Admission.GRANTED) {
-                return Job.Next.finish(() -> {});
+        public DeliveryJob.Next run(CallSupervision watch) {
+            if (watch.begin(call, CallTerms.ORDINARY) != CallSupervision.Admission.GRANTED) {
+                return DeliveryJob.Next.finish(() -> {});
             }
             steps.add("begin " + id);
             try {
@@ -65,9 +65,9 @@ class SchedulerThreadsTest {
                 Thread.currentThread().interrupt();
             }
             if (!watch.end()) {
-                return Job.Next.finish(() -> {});
+                return DeliveryJob.Next.finish(() -> {});
             }
-            return Job.Next.finish(() -> steps.add("end " + id + (Thread.interrupted() ? " interrupted" : "")));
+            return DeliveryJob.Next.finish(() -> steps.add("end " + id + (Thread.interrupted() ? " interrupted" : "")));
         }
     }
 
@@ -244,12 +244,12 @@ class SchedulerThreadsTest {
     void aJobIsNoLongerInACallOnceThatHasEnded() {
         start(1, 0);
         Semaphore release = new Semaphore(0);
-        Job job = source.submit("lane", watch -> {
+        DeliveryJob job = source.submit("lane", watch -> {
             watch.begin(TestCalls.of("1"), CallTerms.ORDINARY);
             watch.end();
             steps.add("between calls");
             release.acquireUninterruptibly();
-            return Job.Next.finish(() -> {});
+            return DeliveryJob.Next.finish(() -> {});
         });
         awaitStep("between calls");
 
@@ -268,9 +268,9 @@ class SchedulerThreadsTest {
                 if (!thrown.getAndSet(true)) {
                     throw new StackOverflowError();
                 }
-                return Job.Next.finish(() -> steps.add("first"));
+                return DeliveryJob.Next.finish(() -> steps.add("first"));
             });
-            source.submit("lane", watch -> Job.Next.finish(() -> steps.add("second")));
+            source.submit("lane", watch -> DeliveryJob.Next.finish(() -> steps.add("second")));
             Blocking other = running("other");
 
             advance(Duration.ofSeconds(1));
@@ -394,16 +394,17 @@ class SchedulerThreadsTest {
     }
 
     /** Its first run asks for a pause. */
-    private Job.Task pausing(String id, Duration pause) {
+    private DeliveryJob.Task pausing(String id, Duration pause) {
         AtomicBoolean paused = new AtomicBoolean();
-        return watch ->
-                paused.getAndSet(true) ? Job.Next.finish(() -> steps.add(id)) : Job.Next.retryAfter(pause.toNanos());
+        return watch -> paused.getAndSet(true)
+                ? DeliveryJob.Next.finish(() -> steps.add(id))
+                : DeliveryJob.Next.retryAfter(pause.toNanos());
     }
 
     @Test
     void pausesEndWhenTheyAreDueOrAskedTo() {
         start(1, 0);
-        Job.Task chosen = pausing("chosen", Duration.ofHours(2));
+        DeliveryJob.Task chosen = pausing("chosen", Duration.ofHours(2));
         source.submit("long", pausing("long", Duration.ofHours(1)));
         source.submit("short", pausing("short", Duration.ofMillis(1)));
         source.submit("chosen", chosen);

@@ -37,7 +37,7 @@ class WatchdogTest {
     private final JobSource source = scheduler.newSource();
 
     /** Makes one call, which may ignore interrupts until the gate opens. */
-    private final class Task implements Job.Task {
+    private final class Task implements DeliveryJob.Task {
         private final String name;
         private final Call call;
         private final boolean hangs;
@@ -57,22 +57,22 @@ class WatchdogTest {
         }
 
         @Override
-        public Job.Next run(Watch watch) {
-            Watch.Admission admission = timedOut ? null : watch.begin(call, CallTerms.ORDINARY);
-            if (admission == Watch.Admission.WITHDRAWN) {
-                return Job.Next.finish(() -> {});
-            } else if (admission == Watch.Admission.STILL_RUNNING) {
+        public DeliveryJob.Next run(CallSupervision watch) {
+            CallSupervision.Admission admission = timedOut ? null : watch.begin(call, CallTerms.ORDINARY);
+            if (admission == CallSupervision.Admission.WITHDRAWN) {
+                return DeliveryJob.Next.finish(() -> {});
+            } else if (admission == CallSupervision.Admission.STILL_RUNNING) {
                 steps.add(name + " refused");
-            } else if (admission == Watch.Admission.GRANTED) {
+            } else if (admission == CallSupervision.Admission.GRANTED) {
                 steps.add(name + " called");
                 gate.acquireUninterruptibly(hangs ? 1 : 0);
                 steps.add(name + " returned");
                 if (!watch.end()) {
-                    return Job.Next.finish(() -> {});
+                    return DeliveryJob.Next.finish(() -> {});
                 }
                 steps.add(name + " went on");
             }
-            return Job.Next.finish(() -> steps.add(name + " finished"));
+            return DeliveryJob.Next.finish(() -> steps.add(name + " finished"));
         }
 
         @Override
@@ -88,7 +88,7 @@ class WatchdogTest {
         scheduler.stop();
     }
 
-    private Job submit(Task task) {
+    private DeliveryJob submit(Task task) {
         return source.submit(task, task);
     }
 
@@ -147,8 +147,8 @@ class WatchdogTest {
     void aCancelledJobDoesNothingAfterItsCall() {
         scheduler.start();
         Task task = new Task("running", "on", "1", 1, true);
-        Job running = submit(task);
-        Job queued = submit(new Task("queued", "on", "2", 1, false));
+        DeliveryJob running = submit(task);
+        DeliveryJob queued = submit(new Task("queued", "on", "2", 1, false));
         awaitStep("running called");
 
         scheduler.cancel(queued);

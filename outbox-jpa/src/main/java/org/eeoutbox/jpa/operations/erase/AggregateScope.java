@@ -20,7 +20,7 @@ import org.eeoutbox.operations.Intent;
  * An aggregate, on its channel and on those of its consumers' parked copies. Neither the messages nor the audit rows contain
  * its id, or a hash from which that could be guessed.
  */
-final class AggregateScope implements Scope {
+final class AggregateScope implements ErasureScope {
 
     private static final String ONLY_MENTIONS = "The ID is redacted where other rows mention it. The aggregate has no"
             + " rows of its own; if it should have some, check its channel and type.";

@@ -59,8 +59,8 @@ public record Eraser(Operator operator, Intent intent) {
         return scope.isUnknown() ? Optional.empty() : Optional.of(erasure);
     }
 
-    private Erasure run(ErasureSteps steps, Scope scope) {
-        Scope.Plan plan = scope.plan();
+    private Erasure run(ErasureSteps steps, ErasureScope scope) {
+        ErasureScope.Plan plan = scope.plan();
         Erasure expected = plan.expected();
         if (intent.dryRun()) {
             return expected;
@@ -84,7 +84,7 @@ public record Eraser(Operator operator, Intent intent) {
         }
     }
 
-    private void audit(ErasureSteps steps, Scope scope, boolean done, String text) {
+    private void audit(ErasureSteps steps, ErasureScope scope, boolean done, String text) {
         steps.run(session -> {
             scope.audit(session, intent, done, text);
             return true;

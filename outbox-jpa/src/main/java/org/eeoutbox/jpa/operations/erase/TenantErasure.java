@@ -32,7 +32,7 @@ import org.eeoutbox.operations.Intent;
  * A tenant in one store. Its aggregates are found table by table, and erased with the same statements and locks as a single
  * one. No index serves that search, so it only reads, and rows are then deleted by their keys in short transactions.
  */
-final class TenantErasure implements Scope {
+final class TenantErasure implements ErasureScope {
 
     static final String NOTHING_FOUND = "No table has rows of this tenant. Check its name and its store.";
 

@@ -46,12 +46,12 @@ public final class AggregateQuery {
     /** How many of its aggregate's newest events show which consumers a single event has. */
     private static final int NEIGHBOURS = 50;
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
     private final AggregateRef aggregate;
     private final Set<LinkedRow> rows = new LinkedHashSet<>();
     private boolean cut;
 
-    AggregateQuery(Lookup lookup, AggregateRef aggregate) {
+    AggregateQuery(EventLookup lookup, AggregateRef aggregate) {
         this.lookup = lookup;
         this.aggregate = aggregate;
     }
@@ -64,7 +64,7 @@ public final class AggregateQuery {
                 .orElse(aggregate);
         // Rejects a type or an id that no table can hold.
         EventCriteria.in(EventState.PENDING).aggregateType(owned.type()).aggregateId(owned.storedId());
-        return Lookup.run(
+        return EventLookup.run(
                 operator, "read an aggregate", lookup -> new AggregateQuery(lookup, owned).view(paging.size(), from));
     }
 
@@ -211,7 +211,7 @@ public final class AggregateQuery {
                 .flatMap(action -> action.origin().stream())
                 .map(AuditRecord.Origin::sequence)
                 .collect(Collectors.toSet());
-        for (List<Long> sequences : Chunks.of(ofUnnamed, Lookup.CHUNK)) {
+        for (List<Long> sequences : Chunks.of(ofUnnamed, EventLookup.CHUNK)) {
             Fragment condition = where(StateTable.PUBLISHED).and(Fragment.in("e.sequence", sequences));
             read(StateTable.PUBLISHED, condition, MAX_ACTIONS);
         }
@@ -220,7 +220,7 @@ public final class AggregateQuery {
     private void readMissing(Set<UUID> ids) throws SQLException {
         Set<UUID> missing = new HashSet<>(ids);
         rows.forEach(row -> missing.remove(row.id()));
-        for (List<UUID> chunk : Chunks.of(missing, Lookup.CHUNK)) {
+        for (List<UUID> chunk : Chunks.of(missing, EventLookup.CHUNK)) {
             for (StateTable table : StateTable.values()) {
                 read(table, where(table).and(Fragment.in("e.id", chunk)), MAX_ACTIONS);
             }

@@ -46,7 +46,7 @@ final class EventDescriber {
 
     private static final int MAX_STACK_TRACES = 200;
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
     private final Optional<AggregateRef> aggregate;
     private final Optional<String> tenant;
     private final InboxEvidence inbox;
@@ -55,12 +55,13 @@ final class EventDescriber {
     private final Map<Optional<String>, Set<String>> incomingByChannel = new HashMap<>();
     private final Map<UUID, String> stackTraces = new HashMap<>();
 
-    EventDescriber(Lookup lookup, AggregateRef aggregate, List<EventFacts> context) throws SQLException {
+    EventDescriber(EventLookup lookup, AggregateRef aggregate, List<EventFacts> context) throws SQLException {
         this(lookup, Optional.of(aggregate), aggregate.tenant(), context);
     }
 
     /** Reads the inbox, which must come after the rows: a copy leaves its table only once its key is committed. */
-    EventDescriber(Lookup lookup, Optional<AggregateRef> aggregate, Optional<String> tenant, List<EventFacts> context)
+    EventDescriber(
+            EventLookup lookup, Optional<AggregateRef> aggregate, Optional<String> tenant, List<EventFacts> context)
             throws SQLException {
         this.lookup = lookup;
         this.aggregate = aggregate;

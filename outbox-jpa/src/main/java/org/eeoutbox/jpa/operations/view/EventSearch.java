@@ -36,16 +36,16 @@ public final class EventSearch {
     /** A copy is moved to the history when the call that stored its key has ended. */
     private static final Duration SETTLEMENT = Duration.ofMinutes(5);
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
 
-    EventSearch(Lookup lookup) {
+    EventSearch(EventLookup lookup) {
         this.lookup = lookup;
     }
 
     /** A page of the audit log; if an event is given, of its entries and those of its copies. */
     public static Page<AuditEntry> audit(
             Operator operator, Optional<UUID> event, Paging paging, Optional<String> from) {
-        return Lookup.run(operator, "read the audit log", lookup -> {
+        return EventLookup.run(operator, "read the audit log", lookup -> {
             Fragment about = Fragment.EMPTY;
             if (event.isPresent()) {
                 about = Fragment.in("event_id", new EventSearch(lookup).withCopies(event.get()))
@@ -58,7 +58,7 @@ public final class EventSearch {
     /** The consumers whose inbox shows that they have processed an event. */
     public static List<String> processedBy(Operator operator, UUID id) {
         ReceivedEvent event = ReceivedEvent.of(id.toString());
-        return Lookup.run(operator, "read the inbox for event " + id, lookup -> {
+        return EventLookup.run(operator, "read the inbox for event " + id, lookup -> {
             InboxEvidence inbox = new InboxEvidence(lookup, operator.impliedTenant(), List.of(event));
             return inbox.firstUses(event.id()).keySet().stream()
                     .filter(consumer -> inbox.of(consumer, event) instanceof InboxEvidence.Processed)

@@ -30,17 +30,17 @@ public final class IdSearch {
 
     private static final int MAX_TYPES = 1_000;
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
     private final Optional<String> tenant;
 
-    private IdSearch(Lookup lookup, Optional<String> tenant) {
+    private IdSearch(EventLookup lookup, Optional<String> tenant) {
         this.lookup = lookup;
         this.tenant = tenant;
     }
 
     public static SearchResult run(Operator operator, String text, Optional<String> tenant) {
         Optional<String> valid = tenant.or(operator::impliedTenant).map(TenantRows::validName);
-        return Lookup.run(operator, "search for an ID", lookup -> new IdSearch(lookup, valid).find(text));
+        return EventLookup.run(operator, "search for an ID", lookup -> new IdSearch(lookup, valid).find(text));
     }
 
     private SearchResult find(String text) throws SQLException {

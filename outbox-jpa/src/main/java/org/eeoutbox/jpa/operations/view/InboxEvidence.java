@@ -50,14 +50,14 @@ final class InboxEvidence {
 
     private record Marker(String source, Key key) {}
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
     private final Optional<String> tenant;
     private final List<String> candidates;
     private final Map<Key, Instant> keys = new HashMap<>();
     private final Set<Marker> markers = new HashSet<>();
 
     /** Reads the keys of one tenant's events, with one probe for each consumer and key. */
-    InboxEvidence(Lookup lookup, Optional<String> tenant, Collection<ReceivedEvent> events) throws SQLException {
+    InboxEvidence(EventLookup lookup, Optional<String> tenant, Collection<ReceivedEvent> events) throws SQLException {
         this.lookup = lookup;
         this.tenant = tenant;
         Set<String> ids = new HashSet<>();
@@ -81,7 +81,7 @@ final class InboxEvidence {
     }
 
     private void readKeys(Collection<String> consumers, Set<String> ids) throws SQLException {
-        for (List<String> chunk : Chunks.of(consumers.isEmpty() ? Set.<String>of() : ids, Lookup.CHUNK)) {
+        for (List<String> chunk : Chunks.of(consumers.isEmpty() ? Set.<String>of() : ids, EventLookup.CHUNK)) {
             Fragment condition = Fragment.in("consumer", consumers).and(Fragment.in("event_id", chunk));
             lookup.list(
                             KEYS,
@@ -97,7 +97,7 @@ final class InboxEvidence {
     private void readMarkers() throws SQLException {
         Set<String> consumers = consumers();
         Set<String> ids = keys.keySet().stream().map(Key::id).collect(Collectors.toSet());
-        for (List<String> chunk : Chunks.of(ids, Lookup.CHUNK)) {
+        for (List<String> chunk : Chunks.of(ids, EventLookup.CHUNK)) {
             Fragment condition = Fragment.in("consumer", consumers)
                     .and("source IN (?, ?) AND aggregatetype = ''", BY_SOURCE, BY_TENANT)
                     .and(Fragment.in("aggregateid", chunk))

@@ -10,7 +10,7 @@ import org.eeoutbox.operations.AggregateView;
  * Finds an aggregate in the inbox's order checks, which are all that a consuming service keeps of a healthy one. Their key begins
  * with the consumer, the source and the aggregate's type, so each combination of those takes its own probes.
  */
-record SequenceSearch(Lookup lookup) {
+record SequenceSearch(EventLookup lookup) {
 
     private static final int MAX_COMBINATIONS = 200;
     private static final List<String> PREFIX = List.of("consumer", "source", "aggregatetype");

@@ -34,10 +34,10 @@ final class Subscriptions {
         }
     }
 
-    private final Lookup lookup;
+    private final EventLookup lookup;
     private final List<Registered> registered;
 
-    Subscriptions(Lookup lookup) throws SQLException {
+    Subscriptions(EventLookup lookup) throws SQLException {
         this.lookup = lookup;
         String types = lookup.session().hasVersion(ConsumerTable.TYPES_VERSION)
                 ? "CASE WHEN types_seen_at = seen_at THEN types END"

@@ -50,7 +50,7 @@ public final class Summaries {
 
     /** Only the default store has subscriptions, and nodes of release 5 report none. */
     public static Map<String, List<String>> consumersByChannel(Operator operator) {
-        return Lookup.run(operator, "list the registered consumers", lookup -> {
+        return EventLookup.run(operator, "list the registered consumers", lookup -> {
             Map<String, Set<String>> names = new TreeMap<>();
             for (SubscriptionTable.Row row : lookup.session().subscriptions()) {
                 if (row.running()) {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.eeoutbox.internal.consumer.Rollouts;
-import org.eeoutbox.internal.consumer.Rollouts.Events;
+import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Events;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.operations.ConsumerGap;
@@ -45,7 +45,7 @@ record RolloutRow(
     }
 
     /** Whether its consumer has another node's consumer's name, or may be that one with {@code @Idempotent} added. */
-    boolean mayBeSameConsumer(Rollouts.Interest other) {
+    boolean mayBeSameConsumer(MissedEvents.Interest other) {
         return consumer.equals(other.consumer()) || (remedy == Remedy.GAINED_INBOX && !other.ignoresDuplicates());
     }
 
@@ -54,13 +54,13 @@ record RolloutRow(
         return !(missedUntil == null ? expectedFrom : missedUntil).isBefore(start.minus(REPORTED));
     }
 
-    boolean isOf(Rollouts.Interest interest) {
+    boolean isOf(MissedEvents.Interest interest) {
         return consumer.equals(interest.consumer()) && events.equals(interest.events());
     }
 
     ConsumerGap gap() {
         Instant until = requireNonNull(missedUntil);
-        Optional<String> type = Optional.of(events.type()).filter(name -> !name.equals(Rollouts.ANY_TYPE));
+        Optional<String> type = Optional.of(events.type()).filter(name -> !name.equals(MissedEvents.ANY_TYPE));
         String facts = "Nodes without the consumer '" + consumer + "' have delivered "
                 + type.map(name -> "'" + name + "' ").orElse("") + "events of the channel '" + events.channel()
                 + "' between " + seconds(expectedFrom) + " and " + seconds(until.plusSeconds(1))

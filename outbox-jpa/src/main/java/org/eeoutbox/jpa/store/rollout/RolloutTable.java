@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.consumer.Rollouts;
-import org.eeoutbox.internal.consumer.Rollouts.Events;
-import org.eeoutbox.internal.consumer.Rollouts.Interest;
+import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Events;
+import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -42,7 +42,7 @@ public record RolloutTable(Sql sql) {
         List<String> types = newest(channel, consumer).stream()
                 .map(row -> row.events().type())
                 .toList();
-        return types.contains(Rollouts.ANY_TYPE) ? List.of() : types;
+        return types.contains(MissedEvents.ANY_TYPE) ? List.of() : types;
     }
 
     /** Whether a consumer is known to have run without storing a key for each event. */

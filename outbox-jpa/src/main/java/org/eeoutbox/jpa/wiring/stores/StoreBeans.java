@@ -19,8 +19,8 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
@@ -33,7 +33,7 @@ import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.rollout.JdbcRollouts;
+import org.eeoutbox.jpa.store.rollout.JdbcMissedEvents;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.ModuleExtension;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -98,9 +98,9 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static Rollouts rollouts(JdbcStore store, JdbcStores stores, StoreSettings settings) {
+    static MissedEvents rollouts(JdbcStore store, JdbcStores stores, StoreSettings settings) {
         ConfigReader config = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class)));
-        return new JdbcRollouts(
+        return new JdbcMissedEvents(
                 new SqlRunner(TimedSource.forRelay(store.relaySource()), store.schema()::context),
                 !settings.retention().published().isZero(),
                 stores::hasEverListed,

@@ -19,8 +19,8 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
-import org.eeoutbox.relay.delivery.park.Hold;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.OutboxStore;
@@ -82,8 +82,9 @@ public class FormerQueueTest {
     @Test
     void whoHasTheNameIsAskedEveryFiveSecondsAndAnOutageChangesNothing() {
         AtomicLong clock = new AtomicLong(Duration.ofDays(1).toNanos());
-        FormerQueue queue =
-                new Hold(billing(), (store, shard) -> {}, clock::get).former().get(0);
+        FormerQueue queue = new ConsumerParking(billing(), (store, shard) -> {}, clock::get)
+                .former()
+                .get(0);
         StoreHandle tables = new StoreHandle("default", beans.select(Parking.class)::get, () -> true, () -> true);
         assertThat(queue.isInUse()).as("before it has asked").isTrue();
         queue.refresh(tables);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetrySettings;
@@ -138,7 +138,8 @@ class DefaultSetTest {
     void aNodeWithoutARelaySaysThatItRetriesNoParkedEvent() {
         DeploymentPlan plan = deploy(facts("orders", SET + KAFKA + "outbox.relay=off", WAR));
 
-        assertThat(PlanLog.of(() -> plan.notices().forEach(Notice::log))).anyMatch(line -> line.contains("OUTBOX-396"));
+        assertThat(PlanLog.of(() -> plan.notices().forEach(PendingLogMessage::log)))
+                .anyMatch(line -> line.contains("OUTBOX-396"));
     }
 
     @ParameterizedTest

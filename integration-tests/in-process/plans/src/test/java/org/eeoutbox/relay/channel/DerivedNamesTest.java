@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -105,7 +105,7 @@ class DerivedNamesTest {
 
     private static List<String> advice(Map<String, String> settings, Class<?>... consumers) {
         DeploymentPlan plan = plan(settings, consumers);
-        return PlanLog.of(() -> plan.notices().forEach(Notice::log)).stream()
+        return PlanLog.of(() -> plan.notices().forEach(PendingLogMessage::log)).stream()
                 .filter(line -> line.matches(".* OUTBOX-(336|364|388|389) .*"))
                 .toList();
     }

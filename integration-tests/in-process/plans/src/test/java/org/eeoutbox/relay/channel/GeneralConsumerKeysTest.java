@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerFacts;
 import org.eeoutbox.relay.consumer.ConsumerMethod;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
@@ -194,7 +194,7 @@ class GeneralConsumerKeysTest {
     }
 
     private static List<String> logOf(DeploymentPlan plan) {
-        return PlanLog.of(() -> plan.notices().forEach(Notice::log));
+        return PlanLog.of(() -> plan.notices().forEach(PendingLogMessage::log));
     }
 
     private static void assertSame(ConsumerPlan actual, ConsumerPlan expected) {

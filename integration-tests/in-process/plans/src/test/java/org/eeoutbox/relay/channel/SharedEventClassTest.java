@@ -11,7 +11,7 @@ import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.relay.Notice;
+import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerDiscovery;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -112,7 +112,7 @@ class SharedEventClassTest {
     }
 
     private static List<String> warnings(DeploymentPlan plan) {
-        return PlanLog.of(() -> plan.notices().forEach(Notice::log)).stream()
+        return PlanLog.of(() -> plan.notices().forEach(PendingLogMessage::log)).stream()
                 .filter(line -> line.contains("WARNING OUTBOX-385"))
                 .toList();
     }

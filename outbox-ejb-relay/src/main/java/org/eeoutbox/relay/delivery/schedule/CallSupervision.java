@@ -4,10 +4,10 @@ import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 
 /** Lets the scheduler time a job's calls, and refuse one. A job asks it before and after each call, on its own thread. */
-public interface Watch {
+public interface CallSupervision {
 
     /** Grants every call, and has no timeout. */
-    Watch NONE = new Watch() {
+    CallSupervision NONE = new CallSupervision() {
         @Override
         public Admission begin(Call call, CallTerms terms) {
             return Admission.GRANTED;
@@ -55,9 +55,9 @@ public interface Watch {
     boolean end();
 
     /** The same watch, which also withdraws each call for which a condition no longer holds. */
-    default Watch onlyWhile(BooleanSupplier condition) {
-        Watch watch = this;
-        return new Watch() {
+    default CallSupervision onlyWhile(BooleanSupplier condition) {
+        CallSupervision watch = this;
+        return new CallSupervision() {
             @Override
             public Admission begin(Call call, CallTerms terms) {
                 return condition.getAsBoolean() ? watch.begin(call, terms) : Admission.WITHDRAWN;

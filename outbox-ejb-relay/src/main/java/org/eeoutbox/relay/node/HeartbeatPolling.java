@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * that it cannot open.
  */
 @NullMarked
-final class Pace implements RelayListener {
+final class HeartbeatPolling implements RelayListener {
 
     private static final long MAX_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long MARGIN_NANOS = Duration.ofSeconds(3).toNanos();
@@ -38,7 +38,7 @@ final class Pace implements RelayListener {
     private long failingSince;
     private long retryAt;
 
-    Pace(LongSupplier nanoClock) {
+    HeartbeatPolling(LongSupplier nanoClock) {
         this.clock = nanoClock;
         this.pollAt = nanoClock.getAsLong();
         this.pollingUntil = pollAt;

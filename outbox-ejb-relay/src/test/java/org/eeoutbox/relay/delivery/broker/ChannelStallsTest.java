@@ -13,12 +13,12 @@ import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.TestSettings;
 import org.junit.jupiter.api.Test;
 
-class StallsTest {
+class ChannelStallsTest {
 
     private static final Duration SLOW = Duration.ofSeconds(5);
 
     private long now;
-    private final Stalls stalls = new Stalls(
+    private final ChannelStalls stalls = new ChannelStalls(
             TestSettings.of(OnFailure.RETRY, OptionalInt.empty(), SLOW, 0, Optional.empty()), () -> now, () -> false);
 
     @Test

@@ -8,7 +8,7 @@ import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.Intent;
 
 /** What one run of the {@link Eraser} removes. */
-interface Scope {
+interface ErasureScope {
 
     /** What an erasure would do. One that is rejected changes nothing. */
     record Plan(boolean rejected, Erasure expected) {

@@ -4,16 +4,16 @@ import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 
 /** Runs a task, and keeps its run up to date with its calls. Confined to the run's thread. */
-final class Execution implements Runnable, Watch {
+final class JobRunner implements Runnable, CallSupervision {
 
     private final ChannelJobs jobs;
     private final Watchdog watchdog;
-    private final Run run;
+    private final JobRun run;
 
     /** Stays if the task throws, which is a defect or a lack of memory. */
-    private Job.Next next = Job.Next.AGAIN_SOON;
+    private DeliveryJob.Next next = DeliveryJob.Next.AGAIN_SOON;
 
-    Execution(ChannelJobs jobs, Watchdog watchdog, Run run) {
+    JobRunner(ChannelJobs jobs, Watchdog watchdog, JobRun run) {
         this.jobs = jobs;
         this.watchdog = watchdog;
         this.run = run;
@@ -24,7 +24,7 @@ final class Execution implements Runnable, Watch {
         next = run.task().run(this);
     }
 
-    Job.Next next() {
+    DeliveryJob.Next next() {
         return next;
     }
 
@@ -41,7 +41,7 @@ final class Execution implements Runnable, Watch {
     @Override
     public void parked(String consumer, BooleanSupplier copyIsUnchanged) {
         jobs.locked(() -> {
-            for (Run other : jobs.runs) {
+            for (JobRun other : jobs.runs) {
                 if (other.has(run.job) && other.isLeftBehind() && other.isCalling(consumer)) {
                     other.hasCopy = true;
                     new JobSource(jobs, Batcher.NONE).submit(other, new CopyCheck(jobs, other, copyIsUnchanged));

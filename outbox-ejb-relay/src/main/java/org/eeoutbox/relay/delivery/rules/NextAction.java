@@ -14,13 +14,14 @@ import org.eeoutbox.relay.engine.SendResult.Decided;
  * @param failure the reason; empty if nothing has failed
  * @param consumer whose action it is; empty for the event as a whole
  */
-public record Action(Type type, Duration delay, int attempts, Optional<Failure> failure, Optional<String> consumer) {
+public record NextAction(
+        Type type, Duration delay, int attempts, Optional<Failure> failure, Optional<String> consumer) {
 
     /** For an event with which all consumers are done. */
-    public static final Action DELIVERED = new Action(Type.ACK, Duration.ZERO, 0, Optional.empty());
+    public static final NextAction DELIVERED = new NextAction(Type.ACK, Duration.ZERO, 0, Optional.empty());
 
     /** For an event that was taken from this thread. */
-    public static final Action RELEASED = new Action(Type.RELEASE, Duration.ZERO, 0, Optional.empty());
+    public static final NextAction RELEASED = new NextAction(Type.RELEASE, Duration.ZERO, 0, Optional.empty());
 
     /** The event's source decides whether a delay is kept in memory or in a row. */
     public enum Type {
@@ -47,17 +48,17 @@ public record Action(Type type, Duration delay, int attempts, Optional<Failure> 
         NACK
     }
 
-    public Action(Type type, Duration delay, int attempts, Optional<Failure> failure) {
+    public NextAction(Type type, Duration delay, int attempts, Optional<Failure> failure) {
         this(type, delay, attempts, failure, Optional.empty());
     }
 
-    Action with(Type other, Duration otherDelay) {
-        return new Action(other, otherDelay, attempts, failure, consumer);
+    NextAction with(Type other, Duration otherDelay) {
+        return new NextAction(other, otherDelay, attempts, failure, consumer);
     }
 
     /** The same action as that of one consumer. */
-    public Action of(String name) {
-        return new Action(type, delay, attempts, failure, Optional.of(name));
+    public NextAction of(String name) {
+        return new NextAction(type, delay, attempts, failure, Optional.of(name));
     }
 
     /** What the relay stores for a row. A postponement is carried out in memory instead. */

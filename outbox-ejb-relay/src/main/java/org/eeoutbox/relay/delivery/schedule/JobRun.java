@@ -14,15 +14,15 @@ import org.eeoutbox.relay.delivery.schedule.Batcher.Batch.Phase;
 import org.jspecify.annotations.Nullable;
 
 /** One execution of a job or a batch on one thread, and the clock of its current call. Guarded by the scheduler's lock. */
-final class Run {
+final class JobRun {
 
     /** How long an interrupted call gets to return before its event goes on without it. */
     private static final long ABANDON_NANOS = 1_000_000_000;
 
     /** Of a batch, the first. */
-    final Job job;
+    final DeliveryJob job;
 
-    final @Nullable Group group;
+    final @Nullable JobGroup group;
     final Thread thread;
 
     /** One of its jobs was cancelled, or it is a batch that has taken too long. */
@@ -43,7 +43,7 @@ final class Run {
     /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
     boolean apart;
 
-    /** Set if its job is to wait for a consumer afterwards; see {@link Watch#defer}. */
+    /** Set if its job is to wait for a consumer afterwards; see {@link CallSupervision#defer}. */
     @Nullable
     BooleanSupplier deferredUntil;
 
@@ -57,11 +57,11 @@ final class Run {
     private boolean interrupted;
     private long interruptedAt;
 
-    Run(Job job, Thread thread, long now) {
+    JobRun(DeliveryJob job, Thread thread, long now) {
         this(job, null, thread, now);
     }
 
-    Run(Job job, @Nullable Group group, Thread thread, long now) {
+    JobRun(DeliveryJob job, @Nullable JobGroup group, Thread thread, long now) {
         this.takenAt = now;
         this.startedAt = now;
         this.job = job;
@@ -69,11 +69,11 @@ final class Run {
         this.thread = thread;
     }
 
-    Job.Task task() {
+    DeliveryJob.Task task() {
         return group == null ? job.task : group.batch();
     }
 
-    boolean has(Job other) {
+    boolean has(DeliveryJob other) {
         return group == null ? job.equals(other) : group.has(other);
     }
 

@@ -8,14 +8,14 @@ import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
 
 /** One event in a {@link Scheduler}, whose lock guards the mutable fields. */
-public final class Job {
+public final class DeliveryJob {
 
     /** The work of a job. Only {@link #run} may block. */
     @FunctionalInterface
     public interface Task {
 
         /** Delivers the event once, and passes each call through the watch. */
-        Next run(Watch watch);
+        Next run(CallSupervision watch);
 
         /** A call has ignored its interrupt, and counts as failed. Another thread runs the task again, without waiting for it. */
         default void timedOut(Call call, CallTimeoutException cause) {}
@@ -73,7 +73,7 @@ public final class Job {
     @Nullable
     BooleanSupplier deferredUntil;
 
-    Job(JobSource source, Object lane, Task task) {
+    DeliveryJob(JobSource source, Object lane, Task task) {
         this.source = source;
         this.lane = lane;
         this.task = task;
@@ -83,7 +83,7 @@ public final class Job {
         return deferredUntil != null && (cancelled || deferredUntil.getAsBoolean());
     }
 
-    boolean canShareBatchWith(Job other) {
+    boolean canShareBatchWith(DeliveryJob other) {
         return Objects.equals(task.batchKey(), other.task.batchKey());
     }
 

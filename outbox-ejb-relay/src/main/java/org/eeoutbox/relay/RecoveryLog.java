@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * share one a minute, as their failures did. Thread-safe.
  */
 @NullMarked
-public final class Recoveries {
+public final class RecoveryLog {
 
     /** Takes the event, its channel, and what has become of it. */
     public static final LogMessage RECOVERED = () -> new LogMessage.Definition(
@@ -27,7 +27,7 @@ public final class Recoveries {
     private final LogLimiter limiter;
 
     /** The message is {@link #RECOVERED}, perhaps with the name of a store. */
-    public Recoveries(LogMessage message, LogLimiter limiter) {
+    public RecoveryLog(LogMessage message, LogLimiter limiter) {
         this.message = message;
         this.limiter = limiter;
     }

@@ -16,7 +16,7 @@ import org.eeoutbox.internal.tenant.TenantCall.Work;
 import org.jspecify.annotations.Nullable;
 
 /** Provides CDI's request context on threads that have none. Thread-safe. */
-public final class Requests {
+public final class RequestContexts {
 
     private final Instance<RequestContextController> controllers;
     private final BeanManager beanManager;
@@ -26,7 +26,7 @@ public final class Requests {
 
     private volatile @Nullable List<Bean<?>> scoped;
 
-    public Requests(Instance<Object> beans) {
+    public RequestContexts(Instance<Object> beans) {
         this.controllers = beans.select(RequestContextController.class);
         this.beanManager = beans.select(BeanManager.class).get();
     }

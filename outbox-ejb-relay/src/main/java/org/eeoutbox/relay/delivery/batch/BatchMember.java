@@ -11,7 +11,7 @@ import org.eeoutbox.relay.delivery.route.Route;
  *
  * @param revoked whether its partition has gone to another node
  */
-record Member(Delivery delivery, Route route, BooleanSupplier revoked) {
+record BatchMember(Delivery delivery, Route route, BooleanSupplier revoked) {
 
     /**
      * Whether the event is still this node's to deliver. Ask just before its call.

@@ -26,7 +26,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 
 /** Makes the verdict on what a consumer has thrown. Nothing else looks into such an exception. Thread-safe. */
-public final class Judge {
+public final class CallFailureClassifier {
 
     private final ConsumerSupport support;
     private final Routes routes;
@@ -36,12 +36,12 @@ public final class Judge {
     private final CrashGuard crashes;
 
     /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
-    public Judge(ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats) {
+    public CallFailureClassifier(ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats) {
         this(consumers, routes, stopping, repeats, CrashGuard.none());
     }
 
     /** The same on a node, where the guard judges the calls that never end. */
-    public Judge(
+    public CallFailureClassifier(
             ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats, CrashGuard crashes) {
         this.crashes = crashes;
         this.routes = routes;

@@ -6,10 +6,10 @@ import org.jspecify.annotations.NullMarked;
 
 /** A log message that is yet to be logged, with its arguments. */
 @NullMarked
-public record Notice(LogMessage message, List<Object> parts) {
+public record PendingLogMessage(LogMessage message, List<Object> parts) {
 
-    public static Notice of(LogMessage message, Object... parts) {
-        return new Notice(message, List.of(parts));
+    public static PendingLogMessage of(LogMessage message, Object... parts) {
+        return new PendingLogMessage(message, List.of(parts));
     }
 
     public void log() {

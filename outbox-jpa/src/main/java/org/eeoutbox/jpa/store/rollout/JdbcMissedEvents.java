@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.Rollouts;
-import org.eeoutbox.internal.consumer.Rollouts.Events;
-import org.eeoutbox.internal.consumer.Rollouts.Interest;
+import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Events;
+import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param hasListedStores whether it has further stores, each with a history of its own
  * @param rejectsLate whether a consumer rejects an event that comes after a later one
  */
-public record JdbcRollouts(
+public record JdbcMissedEvents(
         SqlRunner runner, boolean history, BooleanSupplier hasListedStores, Predicate<String> rejectsLate)
-        implements Rollouts {
+        implements MissedEvents {
 
     private static final int MAX_CHANNEL = 100;
 

@@ -9,27 +9,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lanes the first jobs of each lane, in order
  */
-record Group(List<List<Job>> lanes, int events, Batcher.Batch batch) {
+record JobGroup(List<List<DeliveryJob>> lanes, int events, Batcher.Batch batch) {
 
     /**
      * Takes the jobs that are waiting now, and never waits for more. Null if the first is to run singly.
      *
      * @param idleThreads get their share of the ready jobs
      */
-    static @Nullable Group gather(Job first, Lanes waiting, Batcher batcher, int idleThreads) {
+    static @Nullable JobGroup gather(DeliveryJob first, Lanes waiting, Batcher batcher, int idleThreads) {
         int size = batcher.size();
         if (size == 1 || first.batchable(1) == 0) {
             return null;
         }
         int mostLanes = 1 + waiting.ready() / (idleThreads + 1);
-        List<List<Job>> lanes = new ArrayList<>();
+        List<List<DeliveryJob>> lanes = new ArrayList<>();
         List<List<Batcher.Part>> parts = new ArrayList<>();
         int events = 0;
-        Job head = first;
+        DeliveryJob head = first;
         while (head != null) {
-            List<Job> jobs = new ArrayList<>();
+            List<DeliveryJob> jobs = new ArrayList<>();
             List<Batcher.Part> ofLane = new ArrayList<>();
-            for (Job job : waiting.of(head)) {
+            for (DeliveryJob job : waiting.of(head)) {
                 boolean fits = events < size && (jobs.isEmpty() || job.canShareBatchWith(first));
                 int count = fits ? job.batchable(size - events) : 0;
                 if (count == 0) {
@@ -44,15 +44,15 @@ record Group(List<List<Job>> lanes, int events, Batcher.Batch batch) {
             parts.add(ofLane);
             head = events < size && lanes.size() < mostLanes ? waiting.pollBatchable(first) : null;
         }
-        return events > 1 ? new Group(lanes, events, batcher.form(parts)) : null;
+        return events > 1 ? new JobGroup(lanes, events, batcher.form(parts)) : null;
     }
 
-    boolean has(Job job) {
+    boolean has(DeliveryJob job) {
         return lanes.stream().anyMatch(lane -> lane.contains(job));
     }
 
     /** The jobs that were ready. */
-    List<Job> heads() {
+    List<DeliveryJob> heads() {
         return lanes.stream().map(lane -> lane.get(0)).toList();
     }
 

@@ -6,23 +6,23 @@ import java.util.concurrent.TimeUnit;
 import org.eeoutbox.relay.RelayLog;
 
 /** One run of something that may hang, on a thread that ends with it. Thread-safe. */
-final class Chore {
+final class BackgroundTask {
 
     /** Has never run. */
-    static final Chore NONE = new Chore(0);
+    static final BackgroundTask NONE = new BackgroundTask(0);
 
     private static final Duration STOP_TIME = Duration.ofSeconds(1);
 
     private final long startedAt;
     private volatile List<Thread> running = List.of();
 
-    private Chore(long startedAt) {
+    private BackgroundTask(long startedAt) {
         this.startedAt = startedAt;
     }
 
     /** {@code ended} runs once the chore no longer {@linkplain #isRunning is running}. */
-    static Chore start(StoreRuntime runtime, Runnable work, Runnable ended) {
-        Chore chore = new Chore(runtime.now());
+    static BackgroundTask start(StoreRuntime runtime, Runnable work, Runnable ended) {
+        BackgroundTask chore = new BackgroundTask(runtime.now());
         Thread thread = runtime.threads().newThread(() -> {
             try {
                 work.run();
@@ -53,9 +53,9 @@ final class Chore {
     }
 
     /** Gives them a moment to end, and interrupts the rest. None has work that could be lost. */
-    static void stop(List<Chore> chores) {
+    static void stop(List<BackgroundTask> chores) {
         long until = System.nanoTime() + STOP_TIME.toNanos();
-        for (Chore chore : chores) {
+        for (BackgroundTask chore : chores) {
             for (Thread thread : chore.running) {
                 try {
                     TimeUnit.NANOSECONDS.timedJoin(thread, until - System.nanoTime());

@@ -8,12 +8,12 @@ import org.eeoutbox.relay.delivery.TestCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class RunTest {
+class JobRunTest {
 
     private static final long SECOND = 1_000_000_000;
 
-    private final Job job = new Job(null, "lane", watch -> Job.Next.retryAfter(0));
-    private final Run run = new Run(job, Thread.currentThread(), 10 * SECOND);
+    private final DeliveryJob job = new DeliveryJob(null, "lane", watch -> DeliveryJob.Next.retryAfter(0));
+    private final JobRun run = new JobRun(job, Thread.currentThread(), 10 * SECOND);
 
     @AfterEach
     void clearInterrupt() {
@@ -96,7 +96,7 @@ class RunTest {
 
     @Test
     void theLocationNamesTheInnermostFrameAndTheConsumers() {
-        String method = RunTest.class.getName() + ".theLocationNamesTheInnermostFrameAndTheConsumers";
+        String method = JobRunTest.class.getName() + ".theLocationNamesTheInnermostFrameAndTheConsumers";
         run.begin(TestCalls.of(method, "1", new byte[0]), CallTerms.ORDINARY, 10 * SECOND);
 
         assertThat(run.location()).containsSubsequence("Thread.getStackTrace", ", called from ", method + "(");

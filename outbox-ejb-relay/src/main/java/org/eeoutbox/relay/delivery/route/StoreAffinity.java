@@ -3,10 +3,10 @@ package org.eeoutbox.relay.delivery.route;
 import org.jspecify.annotations.Nullable;
 
 /** The tenant and the store that an event's calls depend on. Any thread may ask, and no method blocks. */
-public interface Affinity {
+public interface StoreAffinity {
 
     /** For work that belongs to no tenant. */
-    Affinity NONE = new Affinity() {};
+    StoreAffinity NONE = new StoreAffinity() {};
 
     /** A batch has the events of one tenant. */
     default @Nullable String tenant() {

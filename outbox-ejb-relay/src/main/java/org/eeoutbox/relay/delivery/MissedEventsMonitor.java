@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.consumer.Rollouts;
-import org.eeoutbox.internal.consumer.Rollouts.Events;
-import org.eeoutbox.internal.consumer.Rollouts.Interest;
+import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Events;
+import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.operations.ConsumerGap;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Notes in memory when this node has last delivered each type on its channels, and has that compared with the consumers of newer
  * nodes. Logs what consumers of those channels have missed, on any node. Thread-safe.
  */
-final class RolloutWatch implements RelayListener, CallObserver {
+final class MissedEventsMonitor implements RelayListener, CallObserver {
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
     private static final LogMessage MISSED =
             () -> new LogMessage.Definition("org.eeoutbox.consumer", 386, Level.WARNING, "%s%s");
@@ -46,7 +46,7 @@ final class RolloutWatch implements RelayListener, CallObserver {
     /** {@code Outbox.append} accepts any type. */
     private static final int MAX_TYPES = 10_000;
 
-    private final Supplier<Rollouts> table;
+    private final Supplier<MissedEvents> table;
     private final List<Interest> own;
     private final Set<String> channels;
     private final Set<String> localChannels;
@@ -64,14 +64,14 @@ final class RolloutWatch implements RelayListener, CallObserver {
     private @Nullable Instant started;
     private long announcedAt;
     private long checkedAt;
-    private @Nullable Rollouts rollouts;
+    private @Nullable MissedEvents rollouts;
 
-    RolloutWatch(Supplier<Rollouts> table, List<Interest> own, LongSupplier nanoClock) {
+    MissedEventsMonitor(Supplier<MissedEvents> table, List<Interest> own, LongSupplier nanoClock) {
         this.table = table;
         this.own = own;
         this.channels = own.stream().map(each -> each.events().channel()).collect(Collectors.toSet());
         this.localChannels = own.stream()
-                .filter(each -> each.transport() == Rollouts.Transport.LOCAL)
+                .filter(each -> each.transport() == MissedEvents.Transport.LOCAL)
                 .map(each -> each.events().channel())
                 .collect(Collectors.toSet());
         this.clock = nanoClock;
@@ -94,7 +94,7 @@ final class RolloutWatch implements RelayListener, CallObserver {
     public void consumed(ConsumerChannel channel, Envelope event) {
         if (channels.contains(channel.name())) {
             String type = channel.typeOf(event);
-            note(new Events(channel.name(), type.length() <= Rollouts.MAX_TYPE ? type : ""));
+            note(new Events(channel.name(), type.length() <= MissedEvents.MAX_TYPE ? type : ""));
         }
     }
 
@@ -155,7 +155,7 @@ final class RolloutWatch implements RelayListener, CallObserver {
         }
     }
 
-    private Rollouts rollouts() {
+    private MissedEvents rollouts() {
         if (rollouts == null) {
             rollouts = table.get();
         }

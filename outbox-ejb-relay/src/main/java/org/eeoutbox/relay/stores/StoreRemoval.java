@@ -7,7 +7,7 @@ import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.spi.Backlog.Standing;
 
 /** Stops the relay of a store that is no longer listed, and logs once what it leaves behind. Thread-safe. */
-final class Removal {
+final class StoreRemoval {
 
     /** Beyond the grace: for the last settlement, and then for the count. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -15,9 +15,9 @@ final class Removal {
     private final SupervisedStore store;
     private final StoreRuntime runtime;
     private final AtomicBoolean reported = new AtomicBoolean();
-    private volatile Chore chore = Chore.NONE;
+    private volatile BackgroundTask chore = BackgroundTask.NONE;
 
-    Removal(SupervisedStore store, StoreRuntime runtime) {
+    StoreRemoval(SupervisedStore store, StoreRuntime runtime) {
         this.store = store;
         this.runtime = runtime;
     }
@@ -26,7 +26,7 @@ final class Removal {
         return store;
     }
 
-    Chore chore() {
+    BackgroundTask chore() {
         return chore;
     }
 
@@ -36,7 +36,7 @@ final class Removal {
             report(RelayLog.STORE_REMOVED_UNREAD, name(), "its database does not respond");
             chore.interrupt();
         } else if (!chore.isRunning() && !reported.get()) {
-            chore = Chore.start(runtime, this::remove, () -> {});
+            chore = BackgroundTask.start(runtime, this::remove, () -> {});
         }
         return reported.get();
     }
@@ -44,7 +44,7 @@ final class Removal {
     private void remove() {
         try {
             store.relay().ifPresent(relay -> relay.remove(store.store(), runtime.stopGrace()));
-            Chore.stop(store.chores());
+            BackgroundTask.stop(store.chores());
             store.relay()
                     .map(StoreRelay::unpublished)
                     .ifPresentOrElse(

@@ -8,13 +8,13 @@ package org.eeoutbox.relay.delivery.rules;
  * @param repeats the calls that were repeated at once since the last failure
  * @param holds how often the event has waited for its aggregate's parked events to drain
  */
-record Tally(int attempts, int failures, int repeats, int holds) {
+record AttemptCounts(int attempts, int failures, int repeats, int holds) {
 
-    Tally after(CallVerdict verdict, Action action) {
-        return new Tally(
+    AttemptCounts after(CallVerdict verdict, NextAction action) {
+        return new AttemptCounts(
                 action.attempts(),
                 failures + (action.failure().isPresent() ? 1 : 0),
-                action.is(Action.Type.REPEAT) ? repeats + 1 : 0,
+                action.is(NextAction.Type.REPEAT) ? repeats + 1 : 0,
                 holds + (verdict == CallVerdict.NotCalled.QUEUE_DRAINS ? 1 : 0));
     }
 }

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.junit.jupiter.api.Test;
 
-class PaceTest {
+class HeartbeatPollingTest {
 
     private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 5);
-    private final Pace pace = new Pace(clock::get);
+    private final HeartbeatPolling pace = new HeartbeatPolling(clock::get);
 
     private void pass(Duration time) {
         clock.addAndGet(time.toNanos());

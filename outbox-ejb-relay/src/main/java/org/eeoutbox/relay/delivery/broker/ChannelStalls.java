@@ -18,7 +18,7 @@ import org.eeoutbox.relay.engine.FailureText;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks what holds back a broker's channel: a connector that has stopped, a failing event or a hanging call. Thread-safe. */
-public final class Stalls {
+public final class ChannelStalls {
 
     /** From here on, the metrics also count a slow call as failing. */
     private static final Duration HANGING = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ public final class Stalls {
     private volatile @Nullable Long endedAt;
 
     /** While the whole channel is paused, its messages wait for an operator, and none counts as failing. */
-    Stalls(ConsumerSettings settings, LongSupplier nanoClock, BooleanSupplier paused) {
+    ChannelStalls(ConsumerSettings settings, LongSupplier nanoClock, BooleanSupplier paused) {
         this.paused = paused;
         this.settings = settings;
         this.clock = nanoClock;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets a node find out that it has delivered events which a consumer of newer nodes should have got. Thread-safe. */
 @NullMarked
-public interface Rollouts {
+public interface MissedEvents {
 
     /** The type of a consumer that takes all events. */
     String ANY_TYPE = "*";

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The state of one event for one consumer: its tally, its last action, and when it is due again. The runs of a delivery follow each
  * other, so only one thread changes it at a time. A run that was abandoned changes nothing.
  */
-public final class Entry {
+public final class ConsumerProgress {
 
     /** A call that has timed out and has not returned. */
     public record Timeout(Call call, Throwable cause) {}
@@ -20,10 +20,10 @@ public final class Entry {
     private final String consumer;
     private final Rules rules;
     private final LongSupplier clock;
-    private volatile Tally tally;
+    private volatile AttemptCounts tally;
 
     /** Null while the consumer awaits its turn. */
-    private volatile @Nullable Action action;
+    private volatile @Nullable NextAction action;
 
     private volatile long dueAt;
     private volatile boolean ofLatestRun;
@@ -33,18 +33,18 @@ public final class Entry {
     private volatile @Nullable Timeout timeout;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
-    public Entry(String consumer, Rules rules, int used, LongSupplier nanoClock) {
+    public ConsumerProgress(String consumer, Rules rules, int used, LongSupplier nanoClock) {
         this.consumer = consumer;
         this.rules = rules;
         this.clock = nanoClock;
-        this.tally = new Tally(used, 0, 0, 0);
+        this.tally = new AttemptCounts(used, 0, 0, 0);
     }
 
     public String consumer() {
         return consumer;
     }
 
-    public Source source() {
+    public EventOrigin source() {
         return rules.source();
     }
 
@@ -63,23 +63,23 @@ public final class Entry {
     }
 
     /** Counts a verdict, and returns what follows from it. */
-    public Action after(CallVerdict verdict) {
+    public NextAction after(CallVerdict verdict) {
         return note(verdict, rules.decide(verdict, tally));
     }
 
     /** The same for a failure after which the event cannot be parked, such as a failure to park it. */
-    public Action withoutParking(CallVerdict verdict) {
+    public NextAction withoutParking(CallVerdict verdict) {
         return note(verdict, rules.withoutParking().decide(verdict, tally));
     }
 
-    private Action note(CallVerdict verdict, Action decided) {
-        if (decided.is(Action.Type.RELEASE)) {
+    private NextAction note(CallVerdict verdict, NextAction decided) {
+        if (decided.is(NextAction.Type.RELEASE)) {
             return decided;
         }
         tally = tally.after(verdict, decided);
         latest = verdict;
         // These two are carried out within the turn, which then ends with another verdict.
-        if (!decided.is(Action.Type.REPEAT) && !decided.is(Action.Type.PARK)) {
+        if (!decided.is(NextAction.Type.REPEAT) && !decided.is(NextAction.Type.PARK)) {
             dueAt = clock.getAsLong() + decided.delay().toNanos();
             ofLatestRun = true;
             action = decided;
@@ -93,10 +93,10 @@ public final class Entry {
      * @param takesOver whether the previous run hangs in another consumer's call, and so has not reported this one's action
      */
     public void beginRun(boolean takesOver, long now) {
-        Action last = action;
+        NextAction last = action;
         ofLatestRun &= takesOver;
         if (last != null && !ofLatestRun && !isDone()) {
-            boolean due = source() != Source.BROKER || (!last.givesUp() && dueAt - now <= 0);
+            boolean due = source() != EventOrigin.BROKER || (!last.givesUp() && dueAt - now <= 0);
             action = due ? null : last;
         }
     }
@@ -136,18 +136,18 @@ public final class Entry {
 
     /** Whether the consumer has processed the event, or has a parked copy of it. */
     public boolean isDone() {
-        Action last = action;
-        return last != null && last.is(Action.Type.ACK);
+        NextAction last = action;
+        return last != null && last.is(NextAction.Type.ACK);
     }
 
     /** Its last action, unless it is done or awaits its turn. */
-    public Optional<Action> action() {
+    public Optional<NextAction> action() {
         return isDone() ? Optional.empty() : Optional.ofNullable(action);
     }
 
     /** The same, with what is left of the delay if that passes in memory. */
-    public Optional<Action> pending(long now) {
-        return source() == Source.BROKER
+    public Optional<NextAction> pending(long now) {
+        return source() == EventOrigin.BROKER
                 ? action().map(last -> last.with(last.type(), Duration.ofNanos(Math.max(0, dueAt - now))))
                 : action();
     }

@@ -1,7 +1,7 @@
 package org.eeoutbox.relay.delivery.rules;
 
 /** Where a consumer's event comes from. */
-public enum Source {
+public enum EventOrigin {
     /** A connector's message, which stays unacked while it is retried. */
     BROKER,
     /** A row of a local channel. */

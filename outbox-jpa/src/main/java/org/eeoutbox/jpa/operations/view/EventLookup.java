@@ -25,11 +25,11 @@ import org.eeoutbox.jpa.store.state.DiagnosisColumns;
  * One read-only transaction that looks events up by their indexes, and does without the tables that its database user may not
  * read. PostgreSQL aborts a transaction at such an error, so the work then starts again without that table.
  */
-final class Lookup {
+final class EventLookup {
 
     /** The work of a look-up, which may be run several times. */
     interface Work<T> {
-        T in(Lookup lookup) throws SQLException;
+        T in(EventLookup lookup) throws SQLException;
     }
 
     /** Reads one table. */
@@ -50,7 +50,7 @@ final class Lookup {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, List<String>> names = new HashMap<>();
 
-    private Lookup(Session session, Map<String, String> unreadable) {
+    private EventLookup(Session session, Map<String, String> unreadable) {
         this.session = session;
         this.sql = session.sql();
         this.unreadable = unreadable;
@@ -62,7 +62,8 @@ final class Lookup {
             try {
                 return operator.run(
                         what,
-                        session -> HistoryLookUp.run(session.sql(), sql -> work.in(new Lookup(session, unreadable))));
+                        session ->
+                                HistoryLookUp.run(session.sql(), sql -> work.in(new EventLookup(session, unreadable))));
             } catch (Denied e) {
                 // Each round leaves out one more table.
             }

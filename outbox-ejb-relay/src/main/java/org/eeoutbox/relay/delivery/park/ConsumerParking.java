@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event during
  * its call, no copy is made and no further consumer is called.
  */
-public final class Hold {
+public final class ConsumerParking {
 
     /** How much of a long queue is compared with a redelivery. */
     private static final int MAX_COMPARED = 1_000;
@@ -49,12 +49,13 @@ public final class Hold {
     private final List<FormerQueue> former;
 
     /** The relay is woken by its store's name. */
-    public Hold(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
+    public ConsumerParking(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
         this(consumer, consumer.name(), wakeRelay, nanoClock);
     }
 
     /** The same under one of the consumer's names. */
-    Hold(TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
+    ConsumerParking(
+            TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
         this.consumer = consumer;
         this.channel = Parking.channel(consumer.channel().name(), name);
         this.wakeRelay = wakeRelay;
