@@ -37,7 +37,7 @@ public class EarExtension implements Extension {
     /** For the container. */
     public EarExtension() {}
 
-    /** Comes after the extensions that add bindings. */
+    /** Adds the {@link Owner} binding to a type of this WAR. Runs after the other extensions that add bindings. */
     void bind(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) ProcessAnnotatedType<?> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
         if (API_IS_SHARED && isOurs(type) && hasOutboxBinding(type)) {
@@ -46,8 +46,8 @@ public class EarExtension implements Extension {
     }
 
     /**
-     * A bean outside the WARs belongs to the WAR whose path sorts first. Extensions run in any order, and a consumer must
-     * keep its inbox across restarts.
+     * Whether a type belongs to this WAR. A bean outside the WARs belongs to the WAR whose path sorts first, because
+     * extensions run in any order and a consumer must keep its inbox across restarts.
      */
     private static boolean isOurs(AnnotatedType<?> type) {
         Class<?> javaClass = type.getJavaClass();
@@ -65,10 +65,13 @@ public class EarExtension implements Extension {
         return annotation.annotationType().getName().equals(Owner.class.getName());
     }
 
-    /** An application's own interceptor for {@code @Idempotent} stays as it is. */
+    /**
+     * Whether a type is an interceptor of the outbox, or a bean that is bound to one. An application's own interceptor
+     * for {@code @Idempotent} does not count.
+     */
     private static boolean hasOutboxBinding(AnnotatedType<?> type) {
         if (type.isAnnotationPresent(Interceptor.class)) {
-            // Those for @Transactional also serve beans that have no binding of the outbox.
+            // The outbox's interceptors for @Transactional must also apply to beans without an outbox binding.
             return type.getJavaClass().getName().startsWith(EarExtension.class.getPackageName() + '.')
                     && !type.isAnnotationPresent(Transactional.class);
         }
@@ -78,7 +81,10 @@ public class EarExtension implements Extension {
                 .anyMatch(EarExtension::isOutboxBinding);
     }
 
-    /** Also a stereotype or binding of the application that carries {@code @Idempotent}. */
+    /**
+     * Whether an annotation is an interceptor binding of the outbox, or an application's stereotype or binding that
+     * carries {@code @Idempotent}.
+     */
     private static boolean isOutboxBinding(Class<? extends Annotation> annotation) {
         return (annotation.isAnnotationPresent(InterceptorBinding.class)
                         && annotation.getName().startsWith(Idempotent.class.getPackageName() + '.'))

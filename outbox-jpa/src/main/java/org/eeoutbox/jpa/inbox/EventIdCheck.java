@@ -25,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
 record EventIdCheck(String name, Config config) {
 
     /**
-     * Returns warnings, and throws for what cannot work. In-memory channels and unknown connectors are not checked.
+     * Checks that the method gets an event id from the channel. Returns warnings, and throws if the method cannot work.
+     * In-memory channels and unknown connectors are not checked.
      *
      * @param customized whether the application has beans that can change a message's payload or metadata
      */
@@ -66,7 +67,10 @@ record EventIdCheck(String name, Config config) {
         return warnings;
     }
 
-    /** The first parameter receives the payload, and the others metadata. */
+    /**
+     * Whether a parameter of the method gets the event id. A connector passes the payload to the first parameter, and
+     * metadata to the others.
+     */
     private boolean passesId(HeaderReader.Connector connector, Method method) {
         boolean passes = false;
         for (int i = 0; i < method.getParameterCount(); i++) {
@@ -81,7 +85,7 @@ record EventIdCheck(String name, Config config) {
         return passes;
     }
 
-    /** A custom deserializer can copy the headers into a payload class. */
+    /** Whether a payload class has an accessor for headers, which a custom deserializer may fill with the event id. */
     private static boolean mayHoldId(Class<?> payload) {
         return EventAttributes.areIn(payload)
                 && EventAttributes.transport(payload).isEmpty()

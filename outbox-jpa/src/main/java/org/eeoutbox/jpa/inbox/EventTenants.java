@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 public class EventTenants {
 
     /**
-     * What a call's arguments say.
+     * The event metadata and the tenant that were read from the arguments of a consumer's call.
      *
-     * @param metadata empty if they give nothing but an id
-     * @param tenant empty if it is up to the caller
+     * @param metadata empty if the arguments contain only an event id
+     * @param tenant empty if the event does not determine the tenant, so that the caller's tenant applies
      */
     record Origin(Optional<EventMetadata> metadata, Optional<String> tenant) {}
 
@@ -55,7 +55,10 @@ public class EventTenants {
                 key -> IdempotentMethod.of(ConsumerSignature.of(key.getKey(), key.getValue())));
     }
 
-    /** Throws if the event has attributes, but no valid tenant. */
+    /**
+     * Reads the event's metadata and tenant from a call's arguments. Throws if the event has attributes, but no valid
+     * tenant.
+     */
     Origin of(InvocationContext call) {
         if (call.getContextData().get(Origin.class.getName()) instanceof Origin known) {
             return known;
@@ -88,7 +91,10 @@ public class EventTenants {
         return event.attribute("id").orElse("without an id");
     }
 
-    /** Whether the tenant is another than the thread's. Throws if it cannot be entered. */
+    /**
+     * Whether the event's tenant differs from the thread's. Throws if the switch is impossible, because a transaction
+     * is open or the tenant is unknown.
+     */
     boolean mustEnter(Origin origin, Method method) {
         if (origin.tenant().isEmpty() || origin.tenant().equals(bean().current())) {
             return false;
@@ -110,7 +116,10 @@ public class EventTenants {
         return true;
     }
 
-    /** Whatever the step throws comes out, even if the application's bean catches it. */
+    /**
+     * Runs a step as the event's tenant. The step's exception propagates even if the application's {@link Tenants} bean
+     * catches it.
+     */
     @Nullable
     Object enter(Origin origin, Callable<@Nullable Object> step) throws Exception {
         return new TenantCall(bean(), origin.tenant().orElseThrow(), OutboxConfigurationException::new).run(step::call);

@@ -37,7 +37,7 @@ import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Lends the inbox's readers, order check and counters to typed consumers. */
+/** Gives the delivery engine access to the inbox's message readers, order check, transactions and counters. */
 @NullMarked
 @Dependent
 public class InboxConsumerSupport implements ConsumerSupport {
@@ -132,7 +132,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
                 .ifPresent(received -> inbox.note(received, event, consumer, inbox.scope(consumer, channel), what));
     }
 
-    /** Empty if the inbox can never process the event. */
+    /** Reads the identity under which the inbox stores an event. Empty if the event's id is missing or invalid. */
     private static Optional<ReceivedEvent> identify(EventMetadata event) {
         try {
             return EventAttributes.read(event);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.NullMarked;
  * the host is {@link InboxExtension}. Not for use by applications.
  */
 @NullMarked
-@SuppressWarnings("NullAway.Init") // The check sets the configuration.
+@SuppressWarnings("NullAway.Init") // check() sets the config field.
 public class InboxDeployment {
 
     private static final Pattern MESSAGE_HOOK = Pattern.compile(
@@ -47,10 +47,13 @@ public class InboxDeployment {
     private Config config;
     private volatile boolean customized;
 
-    /** Creates one without methods. */
+    /** Creates an empty deployment, to which the host adds types and beans. */
     public InboxDeployment() {}
 
-    /** Notes a type, and returns its methods to which the host must bind their {@code @Idempotent}, since CDI inherits no binding. */
+    /**
+     * Registers a type and returns its idempotent methods. The host must add the {@code @Idempotent} binding to each,
+     * since CDI does not apply that of an overridden method.
+     */
     public List<ConsumerSignature> addType(AnnotatedType<?> type) {
         Class<?> bean = type.getJavaClass();
         if (type.isAnnotationPresent(Interceptor.class)
@@ -88,7 +91,10 @@ public class InboxDeployment {
                 .toList();
     }
 
-    /** Two methods without a channel cannot share a name, so one that is not public is taken for a step of a consumer. */
+    /**
+     * Whether a non-public method has the consumer name of another method that has no channel. Two consumers cannot
+     * share a name in that way, so the non-public method is treated as a helper.
+     */
     private static boolean isHelperBesideAnother(ConsumerSignature method, Set<ConsumerSignature> all) {
         return !Modifier.isPublic(method.method().getModifiers())
                 && all.stream()
@@ -101,7 +107,10 @@ public class InboxDeployment {
         return method.getDeclaringClass().isAnnotationPresent(Idempotent.class) && isBusiness(method);
     }
 
-    /** The annotation of the bean's own class covers the methods that it declares, and of the inherited ones only the consumers. */
+    /**
+     * Whether {@code @Idempotent} applies to a method. On the bean's class, the annotation covers the declared business
+     * methods and the inherited {@code @Incoming} methods.
+     */
     private static boolean isIdempotent(Class<?> bean, AnnotatedMethod<?> annotated) {
         Method method = annotated.getJavaMember();
         return annotated.isAnnotationPresent(Idempotent.class)
@@ -126,7 +135,12 @@ public class InboxDeployment {
         }
     }
 
-    /** Returns what must fail the deployment, given the methods that the outbox calls itself. */
+    /**
+     * Validates the {@code @Idempotent} methods and their settings, and returns the errors that must fail the
+     * deployment.
+     *
+     * @param dispatched whether the outbox calls a method itself, as a typed consumer
+     */
     public List<OutboxConfigurationException> check(Predicate<ConsumerSignature> dispatched) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxDeployment.class));
         for (ConsumerSignature method : signatures) {
@@ -162,7 +176,10 @@ public class InboxDeployment {
         return List.copyOf(problems);
     }
 
-    /** Under one name the second method would never get to see what the first has processed. */
+    /**
+     * Rejects two methods with the same consumer name and channel, since each would skip the other's events as
+     * duplicates.
+     */
     private void checkConsumers() {
         Map<String, IdempotentMethod> owners = new HashMap<>();
         for (IdempotentMethod method : methods) {
@@ -194,9 +211,8 @@ public class InboxDeployment {
     }
 
     /**
-     * The consumers that the application's methods name; a getter, since an injected one may be a proxy.
-     *
-     * @return sorted
+     * Returns the sorted consumer names of the application's {@code @Idempotent} methods. Computed in a method, since
+     * an injected instance may be a proxy.
      */
     Collection<String> consumers() {
         Set<String> consumers = new TreeSet<>(typedConsumers);
@@ -204,7 +220,7 @@ public class InboxDeployment {
         return consumers;
     }
 
-    /** The names that each consumer had up to release 5, apart from those that a consumer has now. */
+    /** Maps each consumer to the names that it had up to release 5, except names that any consumer still uses. */
     Map<String, Set<String>> formerNames() {
         Collection<String> current = consumers();
         Map<String, Set<String>> names = new HashMap<>();
@@ -224,9 +240,8 @@ public class InboxDeployment {
     }
 
     /**
-     * The application's configuration, which threads of a connector may not see.
-     *
-     * @return always the same
+     * Returns the application's configuration as it was found at deployment. A connector's threads may be unable to
+     * look it up.
      */
     Config config() {
         return config;

@@ -15,15 +15,16 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides under which keys an event is stored.
  *
- * <p>A UUID that is unique only within its source gets a key that includes the source. Its bare key is stored too,
- * because older releases use only that one: it keeps old and new nodes from both processing the event. A marker says
- * that the keys per source decide. A bare key without the marker has an unknown source, and matches every source.
+ * <p>A UUID that is unique only within its source gets a key that includes the source. The bare UUID is stored as a key
+ * too, because older releases use only that key, and old and new nodes must not both process the event. A marker row
+ * records that duplicates of this UUID are detected by the per-source keys. A bare key without a marker has an unknown
+ * source, and matches every source.
  *
  * <p>A tenant's key is added in the same way. So tenants that share the table do not deduplicate each other's events,
  * while an event that was processed before there were tenants stays a duplicate.
  *
- * <p>The marker is a row of {@code outbox_inbox_sequence}, since the application's role may not read
- * {@code outbox_inbox}. Retention keeps such a row at least as long as the key.
+ * <p>The marker is a row of {@code outbox_inbox_sequence}, since the application's role may not read {@code
+ * outbox_inbox}. Retention keeps such a row at least as long as the key.
  */
 @NullMarked
 final class InboxKeys {
@@ -35,14 +36,20 @@ final class InboxKeys {
         return receive(table, event, position, Optional.empty());
     }
 
-    /** The same among the events of a tenant, if one is given. */
+    /**
+     * Records a delivery, and checks its order if a position is given. If a tenant is given, duplicates are detected
+     * among that tenant's events.
+     */
     static Arrival receive(
             InboxTable table, ReceivedEvent event, Optional<Position> position, Optional<String> tenant) {
         ReceivedEvent key = decidingKey(table, event, tenant);
         return position.isPresent() ? table.receive(key, position.get()) : table.receive(key);
     }
 
-    /** Stores the keys that come before the one which decides whether the event is new, and returns that one. */
+    /**
+     * Returns the key that decides whether the event is a duplicate, without storing it. Stores the less specific keys,
+     * which lack the source or the tenant, and their markers.
+     */
     static ReceivedEvent decidingKey(InboxTable table, ReceivedEvent event, Optional<String> tenant) {
         ReceivedEvent key = event.idScope().isPresent() && isMarked(table, event, marker(event))
                 ? ReceivedEvent.of(scoped(event))
@@ -61,7 +68,10 @@ final class InboxKeys {
         return new Position(BY_TENANT, "", key, MARKED, OptionalLong.empty());
     }
 
-    /** Advancing to 0 reads the marker under a lock; a plain query might see an older snapshot. */
+    /**
+     * Stores a key with its marker, and returns false if the key already existed without the marker. An existing marker
+     * is read under a lock, by advancing it to 0, since a plain query might see an older snapshot.
+     */
     static boolean isMarked(InboxTable table, ReceivedEvent event, Position marker) {
         return !table.receive(event, marker).isDuplicate()
                 || table.advance(marker, 0).orElse(0) == MARKED;

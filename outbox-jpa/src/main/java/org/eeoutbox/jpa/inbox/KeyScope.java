@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.inbox;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Says among which deliveries a consumer looks for duplicates. {@link KeyScopes} decides that.
+ * The group of channels within which a consumer detects duplicates, as assigned by {@link KeyScopes}.
  *
  * @param channel the first of the channels that share their keys; empty for {@link #SHARED}
  * @param separate whether other channels have the same consumer name, and keys of their own
@@ -11,6 +11,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record KeyScope(String channel, boolean separate) {
 
-    /** All deliveries under the consumer's name, which is the rule. */
+    /** The default scope, which covers all deliveries under the consumer's name, on any channel. */
     static final KeyScope SHARED = new KeyScope("", false);
 }

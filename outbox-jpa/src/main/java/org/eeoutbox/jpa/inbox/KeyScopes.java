@@ -14,10 +14,11 @@ import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the channels whose consumers have one name but must not share their duplicates. Immutable.
+ * Finds the channels whose consumers have the same name but need separate inbox keys. Immutable.
  *
- * <p>That is so if several beans have one method for different channels, and an override has only inherited its name: nobody has
- * chosen to share it. All other methods with that name do share their keys, and so do those of one bean or one channel.
+ * <p>Keys are separate if several beans override the same method for different channels, and an override merely
+ * inherits its consumer name, since nobody chose to share that name. All other methods with the name share their keys,
+ * as do the methods of one bean or one channel.
  */
 @NullMarked
 final class KeyScopes {
@@ -62,7 +63,7 @@ final class KeyScopes {
                 && Collections.disjoint(one.channels(), other.channels());
     }
 
-    /** Replaces the groups that have one of the channels with their union. */
+    /** Merges the given channels, and every group that contains one of them, into a single group. */
     private static void merge(List<Set<String>> groups, Set<String> channels) {
         List<Set<String>> touched = groups.stream()
                 .filter(group -> !Collections.disjoint(group, channels))
@@ -77,7 +78,7 @@ final class KeyScopes {
         return scopes.getOrDefault(new Reader(consumer, channel), KeyScope.SHARED);
     }
 
-    /** A method's channels all have the same scope. */
+    /** Returns the key scope of a consumer method, which is the same for all of the method's channels. */
     KeyScope of(String consumer, Collection<String> channels) {
         return channels.isEmpty()
                 ? KeyScope.SHARED

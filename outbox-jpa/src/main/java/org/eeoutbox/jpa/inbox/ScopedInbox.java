@@ -14,25 +14,29 @@ import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A consumer's keys and sequences within its {@link KeyScope}, in one transaction. The rows of a separate scope are a stored format.
+ * Reads and writes a consumer's inbox keys and sequences within its {@link KeyScope}, in one transaction. The rows of a
+ * separate scope are a stored format, and must stay compatible.
  *
- * <p>Such a scope adds a key of its own behind a marker, as {@link InboxKeys} does for a source. Release 6 knows only the shared key.
- * So an event that it has stored is a duplicate in every scope, and it repeats none that a scope has stored.
+ * <p>A separate scope stores the shared key, a marker and a key of its own, as {@link InboxKeys} does for a source.
+ * Release 6 knows only the shared key. So an event that release 6 has stored is a duplicate in every scope, and an
+ * event that any scope has stored is a duplicate for release 6.
  *
- * <p>Release 6 may run before, beside and after this one, and neither may see a gap where the other has received an event. So an
- * aggregate has up to four sequences:
+ * <p>Release 6 may run before, beside and after this one, and neither may see a gap where the other has received an
+ * event. So an aggregate has up to four sequences:
  *
  * <ul>
- *   <li>The scope's own.
- *   <li>The shared one of release 6, which every scope advances too.
- *   <li>The value at which the scopes have left the shared one. If that is higher now, release 6 has advanced it.
- *   <li>The floor, which is the last value that release 6 was found to have set. No scope waits for an event up to there.
+ *   <li>The scope's own sequence.
+ *   <li>The shared sequence, which release 6 uses and every scope advances too.
+ *   <li>The shared sequence's value when a scope last wrote it. If the shared sequence is higher now, release 6 has
+ *       advanced it.
+ *   <li>The floor, which is the last value that release 6 was found to have set. No scope waits for an event at or
+ *       below the floor.
  * </ul>
  */
 @NullMarked
 record ScopedInbox(InboxTable table, KeyScope scope) {
 
-    // These stand where a channel's name does, which has no line break.
+    // Pseudo channel names for two bookkeeping sequences. No real channel name contains a line break.
     private static final String LEFT_AT = "\nleft at";
     private static final String FLOOR = "\nfloor";
 
@@ -71,7 +75,10 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
         return table.receive(ReceivedEvent.of(ReprocessRequest.inboxKey(request)));
     }
 
-    /** Raises the aggregate's sequence to at least this one, and returns the value with which to compare the position. */
+    /**
+     * Raises the aggregate's stored sequence to at least {@code sequence}. Returns the earlier value, against which the
+     * event's order is checked.
+     */
     OptionalLong advance(Position position, long sequence) {
         OptionalLong shared = table.advance(position, sequence);
         if (!scope.separate()) {
@@ -85,12 +92,13 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
         if (own.isPresent() && Arrival.ofNew(position, own) != Arrival.GAP) {
             return own;
         }
-        // The floor may be that of a channel which is further ahead, so it makes no event late.
+        // The floor may come from a channel that is further ahead, so it is capped to keep this event from counting as
+        // late.
         OptionalLong floor = table.last(in(FLOOR, position));
         return isHigher(floor, own) ? OptionalLong.of(Math.min(floor.getAsLong(), position.sequence() - 1)) : own;
     }
 
-    /** The highest sequence of the aggregate that has come in this scope, or to release 6. Changes nothing. */
+    /** Reads the aggregate's highest sequence that was received in this scope or by a node of release 6. */
     OptionalLong last(Position position) {
         OptionalLong shared = table.last(position);
         if (!scope.separate() || isHigher(shared, table.last(in(LEFT_AT, position)))) {
@@ -101,7 +109,10 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
                 .max();
     }
 
-    /** Lets those behind an event that has failed wait for it, also if it is the first of its aggregate that has come. */
+    /**
+     * Records that an event has failed, so that its successors are seen to follow a gap even if the inbox did not know
+     * the aggregate yet.
+     */
     void miss(Position position) {
         if (!scope.separate()) {
             table.miss(position);
@@ -110,7 +121,10 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
         }
     }
 
-    /** An event was rejected: its aggregate is not to be forgotten while others wait for the missing one. */
+    /**
+     * Touches the aggregate's sequence after an event was rejected, so that retention does not delete it while events
+     * wait for a missing predecessor.
+     */
     void keep(Position position) {
         advance(position, 0);
     }
@@ -119,7 +133,10 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
         return one.isPresent() && (other.isEmpty() || one.getAsLong() > other.getAsLong());
     }
 
-    /** The row keeps the aggregate's type and id, by which an erasure finds it. */
+    /**
+     * Returns the position under which one channel's sequence is stored. The aggregate's type and id are unchanged, so
+     * that an erasure finds the row.
+     */
     private static Position in(String channel, Position position) {
         return new Position(
                 ofChannel(position.source(), channel),

@@ -20,8 +20,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enters an event's tenant before {@code @Transactional} and the application's interceptors. The delivery engine has done so
- * for a typed consumer. If a transaction is open already, {@link IdempotentInterceptor} decides.
+ * Enters an event's tenant before {@code @Transactional} and the application's interceptors run. For a typed consumer,
+ * the delivery engine has already entered the tenant. If a transaction is already open, {@link IdempotentInterceptor}
+ * checks the tenant instead.
  */
 @NullMarked
 @Idempotent("")
@@ -48,7 +49,10 @@ public class TenantInterceptor {
     /** For CDI, and for the subclass that Payara generates for an EJB's interceptor. */
     public TenantInterceptor() {}
 
-    /** A connector's thread has no request context, and the application may keep its tenant there. */
+    /**
+     * Runs the call as the event's tenant. Activates a request context, because a connector's thread has none and the
+     * application may store its tenant there.
+     */
     @AroundInvoke
     @Nullable
     Object enter(InvocationContext call) throws Exception {
@@ -72,7 +76,10 @@ public class TenantInterceptor {
         }
     }
 
-    /** If the tenant cannot be entered, no later interceptor runs that could nack the message. */
+    /**
+     * Enters the event's tenant and proceeds. If entering fails, the message is nacked here, since no later interceptor
+     * runs.
+     */
     private @Nullable Object proceedAs(Origin origin, InvocationContext call) throws Exception {
         AtomicBoolean entered = new AtomicBoolean();
         try {
@@ -99,7 +106,7 @@ public class TenantInterceptor {
             return Optional.of(tenants.of(call)).filter(origin -> tenants.mustEnter(origin, call.getMethod()));
         } catch (RuntimeException e) {
             if (method.takesMessage()) {
-                // IdempotentInterceptor asks again, and nacks the message.
+                // IdempotentInterceptor repeats the tenant check, and nacks the message.
                 return Optional.empty();
             }
             deliveries.add(method.consumer(), Kind.FAILED);

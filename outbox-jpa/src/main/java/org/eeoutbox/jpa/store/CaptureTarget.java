@@ -10,22 +10,25 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the tables in which a store expects capture's rows. A connection with the store's own JDBC URL costs no
- * statement. Another URL proves nothing, since a second pool, a proxy or a failover host has one too, so its tables are
- * looked at once. Thread-safe.
+ * Checks whether events that are captured on a connection end up in the store's tables. A connection with the store's
+ * own JDBC URL is accepted without a statement. Another URL may be a second pool, a proxy or a failover host of the
+ * same database, so its tables are inspected once. Thread-safe.
  */
 @NullMarked
 public final class CaptureTarget {
 
-    /** Where capture's statements end up on a connection. */
+    /** The tables in which a connection stores captured events. */
     public enum Route {
-        /** In the store's tables. */
+        /** The connection writes to the store's own tables. */
         OWN,
-        /** In other tables, where a relay has registered the channel. */
+        /** The connection writes to another outbox's tables, where a relay has registered the channel. */
         SERVED,
-        /** In a copy of the store's tables, whose registration of the channel may have come with the copy. */
+        /**
+         * The connection writes to a copy of the store's tables. The channel is registered there, but perhaps only
+         * because that row was copied too.
+         */
         COPY,
-        /** In other tables, or in none. */
+        /** The connection has no outbox tables, or no relay has registered the channel in them. */
         UNSERVED
     }
 
@@ -39,7 +42,12 @@ public final class CaptureTarget {
     private final Origin.@Nullable Made made;
     private final Map<Key, Route> routes = new ConcurrentHashMap<>();
 
-    /** The connection is the store's, and the names are those in capture's statements. */
+    /**
+     * Reads the identity of the store's tables.
+     *
+     * @param connection a connection of the store itself
+     * @param names the table names that capture's statements use
+     */
     CaptureTarget(Connection connection, Dialect dialect, TableNames names) throws SQLException {
         this.dialect = dialect;
         this.names = names;
@@ -47,13 +55,19 @@ public final class CaptureTarget {
         this.made = Origin.made(connection, dialect, names);
     }
 
-    /** Without a schema in the statements, MySQL's current database selects the tables. Never log it: it may hold a password. */
+    /**
+     * Returns the JDBC URL, plus the catalog if the table names have no schema, since MySQL's current database then
+     * selects the tables. Never log the result: it may contain a password.
+     */
     private static String address(Connection connection, TableNames names) throws SQLException {
         String url = String.valueOf(connection.getMetaData().getURL());
         return names.schema() == null ? url + ' ' + connection.getCatalog() : url;
     }
 
-    /** Whether these are certainly the same tables. A restored dump can differ from its original by the URL alone. */
+    /**
+     * Whether both targets certainly have the same tables. Also compares the URLs, since a restored dump may differ
+     * from its original in nothing else.
+     */
     public boolean isSameAs(CaptureTarget other) {
         return address.equals(other.address) && names.equals(other.names) && made != null && made.equals(other.made);
     }
@@ -64,9 +78,10 @@ public final class CaptureTarget {
     }
 
     /**
-     * Finds out where a connection leads.
+     * Determines in which tables a connection would store a channel's events, and caches the result.
      *
-     * @param rememberUnserved whether to skip the statements next time even though a relay may have registered by then
+     * @param rememberUnserved whether to cache {@link Route#UNSERVED} too, although a relay may register the channel
+     *     later
      */
     public Route routeOf(Connection connection, String channel, boolean rememberUnserved) throws SQLException {
         String other = address(connection, names);

@@ -11,33 +11,36 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class InboxKeyNames {
 
-    /** The source of the marker which says that the keys per source decide. */
+    /** The {@code source} of a marker row, which records that an event id is deduplicated per source. */
     public static final String BY_SOURCE = "keyed by source";
 
-    /** The source of the marker which says that the keys per tenant decide. */
+    /** The {@code source} of a marker row, which records that an inbox key is deduplicated per tenant. */
     public static final String BY_TENANT = "keyed by tenant";
 
-    /** The source of the marker which says that the keys per channel decide. */
+    /** The {@code source} of a marker row, which records that an inbox key is deduplicated per channel. */
     public static final String BY_CHANNEL = "keyed by channel";
 
-    /** The sequence of a marker that is set. */
+    /** The sequence value which shows that a marker row in outbox_inbox_sequence is set. */
     public static final long MARKED = 1;
 
     private InboxKeyNames() {}
 
-    /** The key of an event that has an id scope. */
+    /** Returns the inbox key of an event whose id is unique only within its source. */
     public static String scoped(ReceivedEvent event) {
         return event.id()
                 + '@'
                 + UUID.nameUUIDFromBytes(event.idScope().orElseThrow().getBytes(UTF_8));
     }
 
-    /** What stands for a key, or for the source of a sequence, on one channel. Hashed, since either may have the greatest length. */
+    /**
+     * Returns the per-channel form of an inbox key, or of a sequence's source. The text is hashed, since it may already
+     * fill its column.
+     */
     public static String ofChannel(String text, String channel) {
         return "channel:" + UUID.nameUUIDFromBytes((channel + '\n' + text).getBytes(UTF_8));
     }
 
-    /** Hashed, since the key may have the greatest length already. */
+    /** Returns the per-tenant form of an inbox key. The key is hashed, since it may already fill its column. */
     public static String ofTenant(String key, String tenant) {
         return QualifiedId.of(tenant, "@" + UUID.nameUUIDFromBytes(key.getBytes(UTF_8)))
                 .stored();

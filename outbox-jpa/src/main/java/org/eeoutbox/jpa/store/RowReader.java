@@ -116,7 +116,10 @@ public final class RowReader implements Sql.Mapper<Row> {
         return message.build();
     }
 
-    /** Stands for an unreadable row until it is settled. Its aggregate may be what is unreadable. */
+    /**
+     * Creates a message that represents an unreadable row until it is settled. Uses a dummy aggregate if the row's own
+     * is invalid.
+     */
     private OutboxMessage placeholder(BlockedAggregates.Key aggregate, boolean ordered) {
         try {
             return builder(aggregate, shard.channel(), ordered).type(UNREADABLE).build();

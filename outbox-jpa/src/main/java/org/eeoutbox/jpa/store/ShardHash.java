@@ -9,8 +9,8 @@ public final class ShardHash {
     private ShardHash() {}
 
     /**
-     * The same in every JVM and release (String.hashCode is specified). The bits are mixed so that ids that differ little do
-     * not crowd into a few shards (the finaliser of MurmurHash3).
+     * Returns an aggregate's shard, which is the same in every JVM and release because {@code String.hashCode} is
+     * specified. The finaliser of MurmurHash3 spreads similar ids evenly over the shards.
      */
     public static int of(String aggregateType, String aggregateId, int shards) {
         int hash = 31 * aggregateType.hashCode() + aggregateId.hashCode();

@@ -16,9 +16,9 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which tables each part uses when connections switch schemas, as with a schema per tenant. Capture and relay must agree,
- * so both name the schema in which the tables were found at startup. The inbox follows the connection, because its keys
- * may be stored with the tenant.
+ * Decides which tables capture, relay and inbox use when connections switch schemas, as with a schema per tenant.
+ * Capture and relay must agree, so both name the schema in which the tables were found at startup. The inbox follows
+ * the connection, because its keys may be stored with the tenant.
  */
 @NullMarked
 record TableRouting(String home, SqlContext relay, SqlContext capture, SqlContext inbox, TableNames captureNames) {

@@ -14,15 +14,15 @@ import org.eeoutbox.jpa.provider.TransactionSql;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database's side of a batch's transaction. It knows whether the connection is still in that transaction, and lets another
- * thread roll it back, for which JTA has no portable way. Thread-safe: the batch cannot end, and so return its connection to the
- * pool, during that rollback.
+ * The database connection of a batch's transaction. Detects whether the connection has left that transaction, and lets
+ * another thread roll it back, for which JTA has no portable way. Thread-safe: the batch cannot end, and so return its
+ * connection to the pool, during that rollback.
  *
- * <p>That rollback is for a slow call that ignores its interrupt, and may be waiting for a lock of its own batch. PostgreSQL
- * by default never ends such a wait, so there the batch is rolled back as soon as any session waits for one of its locks,
- * and the call's further writes fail. If the call then ends the failed transaction by itself and makes other writes durable,
- * those repeat once. On H2 the batch is always rolled back. The rollback waits for a running SQL statement, and a call that
- * has committed by itself is left alone.
+ * <p>That rollback is for a slow call that ignores its interrupt, and may be waiting for a lock of its own batch.
+ * PostgreSQL by default never ends such a wait, so there the batch is rolled back as soon as any session waits for one
+ * of its locks, and the call's further writes fail. If the call then ends the failed transaction by itself and makes
+ * other writes durable, those repeat once. On H2 the batch is always rolled back. The rollback waits for a running SQL
+ * statement, and a call that has committed by itself is left alone.
  *
  * <p>Until the call returns, its event uses attempts only once the call has exceeded {@code timeout}. Another node may
  * deliver the event before that, also on a local channel.
@@ -31,7 +31,12 @@ final class BatchConnection {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    /** @param connection the driver's connection, since a pool's handle may refuse other threads, and Hibernate closes it after each statement */
+    /**
+     * A marked database transaction and its connection.
+     *
+     * @param connection the driver's connection, since a pool's handle may refuse other threads, and Hibernate closes
+     *     it after each statement
+     */
     private record Marked(Dialect dialect, TransactionMark mark, Connection connection) {}
 
     private final EntityManager em;
@@ -43,7 +48,7 @@ final class BatchConnection {
         this.em = em;
     }
 
-    /** Marks the transaction, unless that has been done. */
+    /** Marks the database transaction, once, so that a commit or rollback that bypasses JTA can be detected. */
     void mark(Dialect dialect) {
         if (marked == null) {
             marked = use(handle -> new Marked(
@@ -53,12 +58,15 @@ final class BatchConnection {
         }
     }
 
-    /** Whether the transaction that was marked has ended. */
+    /** Whether the database transaction in which the batch began has been committed or rolled back. */
     boolean isMarkLost() {
         return ask(this::isMarkLost);
     }
 
-    /** Checks the mark during the commit, when the provider may not lend its connection. */
+    /**
+     * Whether the batch's database transaction has ended. Queries through {@code sql}, because the JPA provider may not
+     * expose its connection during the commit.
+     */
     boolean isMarkLost(CallerSql sql) {
         Marked known = marked;
         return known != null && !known.mark().remains(sql);
@@ -79,7 +87,10 @@ final class BatchConnection {
         }
     }
 
-    /** Returns whether it has rolled back. It uses SQL, because pools refuse {@link Connection#rollback} within JTA. */
+    /**
+     * Tries to roll back the batch from another thread, and returns whether that was done. Uses SQL, because pools
+     * refuse {@link Connection#rollback} within JTA.
+     */
     synchronized boolean rollBack() {
         Marked known = marked;
         if (known == null || released) {
@@ -99,7 +110,7 @@ final class BatchConnection {
         return aborted;
     }
 
-    /** From now on, no other thread uses the connection. */
+    /** Prevents further rollbacks by other threads, so that the connection can return to the pool. */
     synchronized void release() {
         released = true;
     }

@@ -23,7 +23,10 @@ import org.eeoutbox.jpa.EventRow;
  */
 public class BatchExtension implements Extension {
 
-    /** An EJB container passes it on without logging it or discarding the bean. */
+    /**
+     * Ends a call that must be repeated outside its batch. As an application exception, it does not make an EJB
+     * container log it or discard the bean.
+     */
     @ApplicationException(rollback = true)
     private static final class RepeatedAlone extends IllegalStateException {
         private static final long serialVersionUID = 1L;
@@ -55,7 +58,7 @@ public class BatchExtension implements Extension {
         }
     }
 
-    /** Gives each transactional observer a twin that is notified at once, before the container defers the original. */
+    /** Adds an immediate observer beside each transactional one, so that a batch notices the event when it is fired. */
     void addTwins(@Observes AfterBeanDiscovery discovery) {
         for (ObserverMethod<?> observer : observers) {
             TransactionPhase phase = observer.getTransactionPhase();
@@ -70,15 +73,18 @@ public class BatchExtension implements Extension {
                     .notifyWith(event -> InboxBatch.current().ifPresent(batch -> {
                         batch.noteDifference(reason);
                         if (seesRollback && batch.canRollBack()) {
-                            // Only this keeps the observer from being told of a failure that single delivery would not
-                            // have.
+                            // Throwing keeps the transactional observer from seeing a rollback that would not happen
+                            // without the batch.
                             throw new RepeatedAlone(reason);
                         }
                     }));
         }
     }
 
-    /** Names a transaction-scoped bean that the current transaction has used. Not a field, since an injected extension is a proxy. */
+    /**
+     * Describes a transaction-scoped bean that the current transaction has used, if any. Callers cannot read the list
+     * of beans directly, since an injected extension is a proxy.
+     */
     Optional<String> usedBean(BeanManager beans) {
         return scopedBeans.stream()
                 .filter(bean -> beans.getContext(TransactionScoped.class).get(bean) != null)

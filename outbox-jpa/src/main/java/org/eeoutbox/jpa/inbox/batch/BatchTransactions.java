@@ -41,7 +41,10 @@ public class BatchTransactions {
     /** For CDI. */
     protected BatchTransactions() {}
 
-    /** See {@link org.eeoutbox.internal.consumer.ConsumerSupport#share}. */
+    /**
+     * Runs a batch's calls in one transaction, and returns whether their events may be acked. Implements {@link
+     * org.eeoutbox.internal.consumer.ConsumerSupport#share}.
+     */
     public boolean run(Predicate<SharedTransaction> calls) {
         InboxBatch batch = new InboxBatch(host, ownTransaction, hook, stores, () -> extension.usedBean(beans));
         outbox.otherUnit()

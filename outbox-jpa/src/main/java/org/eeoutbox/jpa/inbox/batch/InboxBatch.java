@@ -69,7 +69,11 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
     private volatile boolean committing;
     private volatile boolean committed;
 
-    /** @param usedBean describes a transaction-scoped bean that the thread's transaction has used */
+    /**
+     * Creates a batch whose transaction has not begun yet.
+     *
+     * @param usedBean describes a transaction-scoped bean that the thread's transaction has used
+     */
     InboxBatch(
             HostModule host,
             OwnTransaction ownTransaction,
@@ -90,7 +94,10 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
         return Optional.ofNullable(CURRENT.get()).filter(InboxBatch::isCurrent);
     }
 
-    /** Makes the calls in the thread's transaction. Marks the transaction for rollback itself, since Payara would commit after an {@code Error}. */
+    /**
+     * Runs the batch's calls in the thread's transaction, and returns whether it should commit. Otherwise marks it for
+     * rollback explicitly, since Payara would commit after an {@code Error}.
+     */
     boolean run(Predicate<SharedTransaction> calls) {
         try {
             registry.putResource(InboxBatch.class, this);
@@ -98,7 +105,8 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
             CURRENT.set(this);
             declined = !calls.test(this);
             if (!declined) {
-                // A batch never accepts an aborted transaction, which has taken the other calls' writes along.
+                // A batch never accepts an aborted transaction, because the abort has also undone the other calls'
+                // writes.
                 new CommitProof(
                                 registry,
                                 consumer,
@@ -120,12 +128,15 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
         return committing;
     }
 
-    /** Whether the calls have asked for the rollback. */
+    /** Whether the code that ran the batch's calls has requested a rollback, by returning false. */
     boolean isDeclined() {
         return declined;
     }
 
-    /** Call it after the transaction. Returns whether the events may be acked. */
+    /**
+     * Runs the after-commit actions if the batch has committed, and returns whether its events may be acked. Must be
+     * called after the transaction has ended.
+     */
     boolean finish() {
         if (committed) {
             afterCommit.forEach(Runnable::run);
@@ -155,7 +166,10 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
         return lockTimeoutSeconds;
     }
 
-    /** The inbox has stored a new key. A further one within the call is from the application's own use of {@code Inbox}. */
+    /**
+     * Remembers the inbox key that was just stored for the current call. Further keys within the call come from the
+     * application's own use of {@code Inbox}, and are ignored.
+     */
     public void received(Schema schema, String name, String id) {
         if (key == null) {
             key = sql -> schema.dialect().stillHas(schema.inboxContext().through(sql), name, id);
@@ -189,8 +203,9 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
     }
 
     /**
-     * Throws if the call has rolled back. If it has left the connection in auto-commit, its later writes are durable, and asking
-     * for its key makes that durable too.
+     * Detects whether the consumer has ended the database transaction itself, and throws if it has rolled back. If it
+     * has left the connection in auto-commit, its later writes are durable, and the check for its inbox key makes the
+     * key durable too.
      */
     private void checkTransaction() {
         if (connection.isMarkLost()) {
@@ -254,7 +269,10 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
     @Override
     public void beforeCompletion() {}
 
-    /** After a timeout, WildFly calls this on another thread, and then returns the connection to the pool. */
+    /**
+     * Records the transaction's outcome and stops using the connection. After a timeout, WildFly calls this on another
+     * thread, and then returns the connection to the pool.
+     */
     @Override
     public void afterCompletion(int status) {
         connection.release();

@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // CDI sets the fields.
 public class TenantHook {
 
-    /** Set within a consumer that the delivery engine has not called. */
+    /** Set while the thread runs a consumer that was not called by the delivery engine. */
     private static final ThreadLocal<Boolean> CONSUMING = new ThreadLocal<>();
 
-    /** Set within the application's bean, which may itself be an EJB or call one. */
+    /**
+     * Set while the thread runs the application's {@link Tenants} bean. Prevents recursion if that bean is an EJB or
+     * calls one.
+     */
     private static final ThreadLocal<Boolean> IN_BEAN = new ThreadLocal<>();
 
     @Inject
@@ -38,26 +41,32 @@ public class TenantHook {
     /** For CDI. */
     protected TenantHook() {}
 
-    /** Runs a step as a consumer, so that the hook is also called for the transactions that the step begins. */
+    /**
+     * Runs a step as a consumer, so that {@link Tenants#afterBegin} is also called for the transactions that the step
+     * begins.
+     */
     public static <T extends @Nullable Object, E extends Exception> T consuming(TenantCall.Work<T, E> step) throws E {
         return with(CONSUMING, step);
     }
 
-    /** Prepares the thread's transaction if it is a consumer's, and has not been prepared. */
+    /** Calls {@link Tenants#afterBegin} if the thread is running a consumer, at most once per transaction. */
     void intercept() {
         if ((CurrentDelivery.exists() || CONSUMING.get() != null) && IN_BEAN.get() == null) {
             prepare();
         }
     }
 
-    /** Calls the hook for the thread's transaction, unless it has been called already. */
+    /** Calls {@link Tenants#afterBegin} for the thread's transaction, unless it has been called already. */
     public void prepare() {
         if (stores.tenants().isPresent() && isActive() && prepared().isEmpty()) {
             current().ifPresent(this::callHook);
         }
     }
 
-    /** Runs the inbox and its consumer. {@code Inbox.process} may do that within another tenant's transaction. */
+    /**
+     * Runs the inbox's check and the consumer with the transaction prepared for the current tenant. If {@code
+     * Inbox.process} was called within another tenant's transaction, prepares it for that tenant again afterwards.
+     */
     public <T, E extends Exception> T inInbox(TenantCall.Work<T, E> step) throws E {
         Optional<String> tenant = current();
         if (tenant.isEmpty()) {
@@ -78,7 +87,10 @@ public class TenantHook {
         });
     }
 
-    /** Call it after the inbox's statements, which are not the application's use of the persistence context. */
+    /**
+     * Checks that the persistence context belongs to the current tenant. Must follow the inbox's statements, so that
+     * they are not mistaken for the application's use of that context.
+     */
     public void checkSession(String consumer) {
         current()
                 .ifPresent(tenant -> TransactionTenant.of(host.registry())

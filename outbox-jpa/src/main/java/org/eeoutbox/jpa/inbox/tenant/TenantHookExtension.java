@@ -26,7 +26,7 @@ import org.eeoutbox.spi.Tenants;
  */
 public class TenantHookExtension implements Extension {
 
-    /** By name, since the test kit runs without the EJB API. */
+    /** The annotations of session beans. They are matched by name, since the test kit runs without the EJB API. */
     private static final Set<String> SESSION_BEANS =
             Set.of("jakarta.ejb.Stateless", "jakarta.ejb.Stateful", "jakarta.ejb.Singleton");
 
@@ -51,7 +51,10 @@ public class TenantHookExtension implements Extension {
         }
     }
 
-    /** The class of a produced bean is not known before it is created. */
+    /**
+     * Detects a producer of {@link Tenants}. The produced class is unknown at deployment, so it is assumed to implement
+     * {@code afterBegin}.
+     */
     void findProducer(@Observes @WithAnnotations(Produces.class) ProcessAnnotatedType<?> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
         if (Stream.concat(type.getMethods().stream(), type.getFields().stream())
@@ -61,7 +64,10 @@ public class TenantHookExtension implements Extension {
         }
     }
 
-    /** Types come in any order, so a session bean is bound before it is known whether the interceptor stays enabled. */
+    /**
+     * Collects the beans that begin their own transactions, and binds session beans to the interceptor. Types are
+     * discovered in any order, so it is not yet known whether the interceptor stays enabled.
+     */
     void findTransactions(@Observes ProcessAnnotatedType<?> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
         if (!isOfApplication(type.getJavaClass())) {

@@ -33,7 +33,10 @@ public abstract class TenantHookInterceptor implements Serializable {
 
     TenantHookInterceptor() {}
 
-    /** The outbox's own transactions need the hook only where the inbox asks for it. */
+    /**
+     * Reports the current transaction to {@link TenantHook}. Skips the outbox's own beans, since the inbox calls the
+     * hook itself where needed.
+     */
     @AroundInvoke
     @Nullable
     Object prepare(InvocationContext call) throws Exception {
@@ -43,7 +46,7 @@ public abstract class TenantHookInterceptor implements Serializable {
         return call.proceed();
     }
 
-    /** For the default type of {@code @Transactional}. */
+    /** Intercepts methods with {@code @Transactional(REQUIRED)}, the default type. */
     @Transactional
     @Interceptor
     @Priority(PRIORITY)
@@ -54,7 +57,7 @@ public abstract class TenantHookInterceptor implements Serializable {
         public Required() {}
     }
 
-    /** For the other type that begins a transaction. */
+    /** Intercepts methods with {@code @Transactional(REQUIRES_NEW)}. */
     @Transactional(Transactional.TxType.REQUIRES_NEW)
     @Interceptor
     @Priority(PRIORITY)
@@ -65,7 +68,7 @@ public abstract class TenantHookInterceptor implements Serializable {
         public RequiresNew() {}
     }
 
-    /** For session beans, whose transaction begins before all CDI interceptors. */
+    /** Intercepts session beans, whose transaction begins before all CDI interceptors run. */
     @EjbMethod
     @Interceptor
     @Priority(PRIORITY)
@@ -76,7 +79,7 @@ public abstract class TenantHookInterceptor implements Serializable {
         public Ejb() {}
     }
 
-    /** Added by {@link TenantHookExtension}. */
+    /** The interceptor binding that {@link TenantHookExtension} adds to the business methods of session beans. */
     @InterceptorBinding
     @Target({ElementType.METHOD, ElementType.TYPE})
     @Retention(RetentionPolicy.RUNTIME)

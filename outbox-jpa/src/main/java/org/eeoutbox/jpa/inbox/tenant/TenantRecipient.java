@@ -19,7 +19,10 @@ import org.eeoutbox.jpa.wiring.stores.CurrentStore;
  */
 public record TenantRecipient(Schema schema, Optional<String> tenant) {
 
-    /** A store that is unlisted or has unfit tables counts as an outage, so that the event is retried and never skipped. */
+    /**
+     * Returns the current tenant and its store. A store that is not listed or has unusable tables counts as an outage,
+     * so that the event is retried and never skipped.
+     */
     public static TenantRecipient current(CurrentStore stores, String consumer) {
         try {
             CurrentStore.Scope scope = stores.get(() -> "The inbox of the consumer '" + consumer + "' was called");
@@ -30,14 +33,17 @@ public record TenantRecipient(Schema schema, Optional<String> tenant) {
     }
 
     /**
-     * An outbox's own event keeps its keys. Its id is globally unique, and its position names the tenant exactly if its
-     * producer has counted per tenant.
+     * Returns the recipient for one event, which has no tenant if an outbox produced the event. Such an event's id is
+     * globally unique, and its position already includes the tenant if the producer numbers events per tenant.
      */
     public TenantRecipient of(EventMetadata event) {
         return tenant.isPresent() && isFromOutbox(event) ? new TenantRecipient(schema, Optional.empty()) : this;
     }
 
-    /** Of the UUIDs that have a source, {@link ReceivedEvent} leaves only an outbox's without a scope. */
+    /**
+     * Whether an outbox produced the event. {@link ReceivedEvent} gives an id scope to every UUID that has a source,
+     * except an outbox's.
+     */
     private static boolean isFromOutbox(EventMetadata event) {
         String id = event.attribute("id").orElse(null);
         return event.attribute("source").isPresent()
@@ -47,7 +53,7 @@ public record TenantRecipient(Schema schema, Optional<String> tenant) {
                         .isPresent();
     }
 
-    /** An event's position among those of its tenant. */
+    /** Returns an event's position, with the aggregate id qualified by the tenant if there is one. */
     public Optional<Position> position(ReceivedEvent event) {
         return tenant.isEmpty() ? event.position() : event.position().map(each -> qualify(each, tenant.get()));
     }

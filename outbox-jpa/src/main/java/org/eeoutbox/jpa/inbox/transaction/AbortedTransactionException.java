@@ -4,7 +4,9 @@ import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.consumer.AbortPolicy;
 import org.eeoutbox.jpa.dialect.Dialect;
 
-/** The database has aborted a consumer's transaction. That is the event's failure, and uses an attempt. */
+/**
+ * Thrown when the database has aborted a consumer's transaction. Counts as a failure of the event, and uses an attempt.
+ */
 public final class AbortedTransactionException extends OutboxTransactionRequiredException {
 
     private static final long serialVersionUID = 1L;

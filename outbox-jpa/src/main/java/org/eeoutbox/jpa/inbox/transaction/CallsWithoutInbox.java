@@ -29,17 +29,18 @@ import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves the commit of a consumer that has a transaction but no inbox. Thread-safe.
+ * Verifies that the database has not aborted the transaction of a consumer without {@code @Idempotent}. Thread-safe.
  *
- * <p>InnoDB needs a savepoint before the call, which enlists the outbox's data source. That would break a consumer of another
- * non-XA data source, so a method gets one only after a call of it has enlisted the outbox's database and no other.
+ * <p>InnoDB needs a savepoint before the call, which enlists the outbox's data source. That would break a consumer of
+ * another non-XA data source, so a method gets one only after a call of it has enlisted the outbox's database and no
+ * other.
  *
- * <p>So a method's first call is not checked. If a later call uses another data source too, it is repeated without using an
- * attempt, and the method is no longer checked (OUTBOX-312).
+ * <p>So a method's first call is not checked. If a later call uses another data source too, it is repeated without
+ * using an attempt, and the method is no longer checked (OUTBOX-312).
  *
- * <p>A call may commit by itself, for example with a procedure or {@code TRUNCATE}, and the session's status counters tell
- * that from a rollback. If such a call also catches an SQL error while any session begins to wait for a row lock, a deadlock
- * cannot be ruled out. The call then fails although its earlier writes have committed.
+ * <p>A call may commit by itself, for example with a procedure or {@code TRUNCATE}, and the session's status counters
+ * tell that from a rollback. If such a call also catches an SQL error while any session begins to wait for a row lock,
+ * a deadlock cannot be ruled out. The call then fails although its earlier writes have committed.
  */
 @ApplicationScoped
 @SuppressWarnings("NullAway.Init")
@@ -61,12 +62,15 @@ public class CallsWithoutInbox {
     /** For CDI. */
     protected CallsWithoutInbox() {}
 
-    /** Notes that the inbox takes part in the thread's transaction, and proves the commit itself. */
+    /** Records that the inbox takes part in the thread's transaction, and so checks for an abort itself. */
     public static void leaveToInbox(TransactionSynchronizationRegistry registry) {
         registry.putResource(CallsWithoutInbox.class, true);
     }
 
-    /** Calls the method in the thread's transaction. If the inbox turns out to take part, the proof is left to it. */
+    /**
+     * Calls a consumer method, and verifies that the database has not aborted its transaction. Skips that check if the
+     * inbox takes part, which has its own.
+     */
     @Nullable
     Object call(Method method, AbortPolicy policy, Callable<@Nullable Object> invocation) throws Exception {
         TransactionSynchronizationRegistry registry = host.registry();
@@ -81,7 +85,7 @@ public class CallsWithoutInbox {
         } catch (Exception e) {
             if (trace != null && mayBeRefusedEnlistment(e)) {
                 stopMarking(method);
-                // Costs no attempt, since the savepoint may be to blame.
+                // An OutboxStoreException uses no attempt. The outbox's savepoint may have caused this failure.
                 throw new OutboxStoreException(
                         "The consumer '" + name(method) + "' could not get a connection beside the outbox's.", e);
             }
@@ -107,8 +111,9 @@ public class CallsWithoutInbox {
     }
 
     /**
-     * A refusal has neither a database's error code nor the state of a lost connection. Pools wrap their own exception, and the
-     * outbox's write filter on Payara reports an invalid transaction state.
+     * Whether a failure may mean that a second data source could not be enlisted. Such an error has no vendor code and
+     * no SQLState of a lost connection. Pools wrap their own exception, and the outbox's write filter on Payara reports
+     * an invalid transaction state.
      */
     private static boolean mayBeRefusedEnlistment(Exception failure) {
         return Causes.of(failure)

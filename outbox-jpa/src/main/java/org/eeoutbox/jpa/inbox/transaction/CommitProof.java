@@ -14,11 +14,12 @@ import org.eeoutbox.jpa.server.EnlistedConnections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails a consumer's transaction that its database has aborted, since JTA would report a commit. After a caught SQL error,
- * PostgreSQL turns the commit into a rollback. After a caught deadlock, InnoDB and H2 commit only the later statements.
+ * Fails a consumer's transaction that its database has aborted, since JTA would report a commit. After a caught SQL
+ * error, PostgreSQL turns the commit into a rollback. After a caught deadlock, InnoDB and H2 commit only the later
+ * statements.
  *
- * <p>A database of the first kind is asked through its driver, on every enlisted connection. For the second kind, the
- * transaction must have left a {@link Trace} before the call. Used by the transaction's thread only.
+ * <p>For PostgreSQL, the driver of every enlisted connection is asked. On InnoDB and H2, the transaction must have left
+ * a {@link Trace} before the call. Used by the transaction's thread only.
  *
  * <p>On PostgreSQL the check runs no statement. On the other databases it costs one statement per transaction with the
  * inbox, and three without.
@@ -26,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 public final class CommitProof implements Synchronization {
 
     /**
-     * Something that the transaction did before the call, and that a rollback undoes.
+     * A change, such as an inbox key or a savepoint, that was made before the consumer's call and whose absence reveals
+     * a rollback.
      *
-     * @param remains runs one statement, and may be asked only once
+     * @param remains whether the change still exists; runs one statement, and may be called only once
      */
     public record Trace(Dialect dialect, BooleanSupplier remains) {}
 
@@ -49,7 +51,7 @@ public final class CommitProof implements Synchronization {
         this.trace = trace;
     }
 
-    /** Empty for a database that the outbox does not support. */
+    /** Returns a connection's dialect; empty if the connection is closed or its database is not supported. */
     static Optional<Dialect> dialectOf(Connection connection) {
         try {
             String product = connection.getMetaData().getDatabaseProductName();
@@ -57,13 +59,14 @@ public final class CommitProof implements Synchronization {
                     .filter(each -> each.name().equalsIgnoreCase(product))
                     .findFirst();
         } catch (SQLException closed) {
-            return Optional.empty(); // Its commit fails too.
+            return Optional.empty(); // A closed connection fails the commit anyway.
         }
     }
 
     /**
-     * Call it when the consumer has returned. The drivers are asked at once, before a later statement fails with a less
-     * helpful error. All is checked again just before the commit, after the observers and the provider's flush.
+     * Throws if the transaction was aborted; to be called when the consumer has returned. The drivers are asked at
+     * once, before a later statement fails with a less helpful error. The check is repeated just before the commit,
+     * after the observers and the provider's flush.
      */
     public void require() {
         if (policy.accepts() || registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
@@ -76,7 +79,10 @@ public final class CommitProof implements Synchronization {
         }
     }
 
-    /** Payara may call this twice with XA. */
+    /**
+     * Fails the commit if the database has aborted the transaction. Checks only once, although Payara may call this
+     * twice with XA.
+     */
     @Override
     public void beforeCompletion() {
         if (completed || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
@@ -98,7 +104,7 @@ public final class CommitProof implements Synchronization {
         try {
             connections = EnlistedConnections.of(registry);
         } catch (ReflectiveOperationException e) {
-            return false; // The inbox has its trace, and CallsWithoutInbox warns.
+            return false; // The inbox falls back on its Trace, and CallsWithoutInbox logs a warning.
         }
         boolean answered = false;
         for (Connection connection : connections) {

@@ -23,7 +23,7 @@ public class ThreadTransaction {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
-    /** Lets a call time out before its transaction, which gives the clearer error. */
+    /** Added to the transaction timeout so that the call's own timeout, whose error is clearer, expires first. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
     @Inject
@@ -47,7 +47,10 @@ public class ThreadTransaction {
         return host.registry().getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
     }
 
-    /** Does nothing if the transaction can no longer commit. */
+    /**
+     * Runs an action after the thread's transaction has committed. Does nothing if the transaction can no longer
+     * commit.
+     */
     void onCommit(Runnable action) {
         if (host.registry().getTransactionStatus() == Status.STATUS_ACTIVE) {
             host.registry().registerInterposedSynchronization(new AfterCommit(action));
@@ -60,7 +63,10 @@ public class ThreadTransaction {
         }
     }
 
-    /** CDI's bean is a proxy that repeats this look-up for every method, which costs more than the method. */
+    /**
+     * Looks up the {@code UserTransaction}, preferably in JNDI. CDI's bean is a proxy that repeats the look-up for
+     * every method, which costs more than the method.
+     */
     private UserTransaction find() {
         try {
             return InitialContext.doLookup("java:comp/UserTransaction");
@@ -95,7 +101,9 @@ public class ThreadTransaction {
         }
     }
 
-    /** Tells a call if its transaction was rolled back while it ran, as Narayana does at a timeout. */
+    /**
+     * Records in a call's outcome whether its transaction was rolled back while it ran, as Narayana does at a timeout.
+     */
     public void reportRollback(CallOutcome call) {
         int status = host.registry().getTransactionStatus();
         if (status == Status.STATUS_ROLLEDBACK || status == Status.STATUS_ROLLING_BACK) {

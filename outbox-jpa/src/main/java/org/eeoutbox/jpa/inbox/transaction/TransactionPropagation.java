@@ -1,11 +1,15 @@
 package org.eeoutbox.jpa.inbox.transaction;
 
 /**
- * A bean of a host that carries a thread's transaction into the asynchronous work that the thread starts. Only there can the inbox
- * wait for an unfinished result, since elsewhere that work would commit apart from the event's key.
+ * Provided as a bean by a host that propagates a thread's transaction to asynchronous work. Only on such a host can the
+ * inbox wait for a consumer's unfinished result. Elsewhere, that work would commit separately from the event's inbox
+ * key.
  */
 public interface TransactionPropagation {
 
-    /** Gives the thread that has completed a result a moment to leave this thread's transaction. */
+    /**
+     * Waits briefly until the thread that completed a consumer's asynchronous result has left this thread's
+     * transaction.
+     */
     void awaitOtherThreads();
 }

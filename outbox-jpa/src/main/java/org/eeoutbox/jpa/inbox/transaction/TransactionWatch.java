@@ -50,15 +50,15 @@ public class TransactionWatch implements Serializable {
         boolean failed = false;
         try {
             hook.prepare(); // An interceptor of the application may have begun the transaction.
-            AbortPolicy policy =
-                    outcome.abortPolicy().orElse(null); // A batch has no policy, and the inbox proves its commit.
+            AbortPolicy policy = outcome.abortPolicy()
+                    .orElse(null); // The policy is null in a batch, where the inbox checks for an aborted transaction.
             Callable<@Nullable Object> work = () -> LazyResults.run(call.proceed());
             Object result = policy == null ? work.call() : calls.call(call.getMethod(), policy, work);
             failed = result instanceof CompletionStage<?> stage
                     && stage.toCompletableFuture().isCompletedExceptionally();
             return LazyResults.asReturnedBy(call.getMethod(), result);
         } catch (Error e) {
-            failed = true; // Payara would commit.
+            failed = true; // Payara would commit after an Error.
             throw e;
         } catch (Exception e) {
             // Any other exception is left to the method's own rollback rules.

@@ -56,7 +56,9 @@ final class AmqpReader implements HeaderReader {
                         .orElse(null));
     }
 
-    /** The connector parses JSON, and rounds its decimals to doubles. */
+    /**
+     * Returns the message's raw bytes, because the connector parses a JSON payload and rounds its decimals to doubles.
+     */
     @Override
     public @Nullable Object body(Object carrier) {
         return tryCall(tryCall(tryCall(carrier, "getMessage"), "bodyAsBinary"), "getBytes");

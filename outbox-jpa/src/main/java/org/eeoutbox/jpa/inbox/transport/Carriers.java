@@ -33,7 +33,7 @@ public final class Carriers {
         this.body = body;
     }
 
-    /** Throws if the body is unreadable. */
+    /** Returns the delivery's structured-mode CloudEvent, if it has one. Throws if the body is unreadable. */
     private Optional<StructuredEvent> structured() {
         return values.stream().flatMap(value -> structured(value).stream()).findFirst();
     }
@@ -56,7 +56,10 @@ public final class Carriers {
                 .or(() -> first(values.stream()));
     }
 
-    /** The attributes and headers, from the carriers that {@link #event} reads. A {@link ReceivedEvent} has none. */
+    /**
+     * Reads the event's attributes and headers from the same objects as {@link #event}. A {@link ReceivedEvent}
+     * contributes none.
+     */
     public Optional<EventMetadata> metadata() {
         List<?> all = values.stream()
                 .filter(value -> !(value instanceof ReceivedEvent) && EventAttributes.areIn(value.getClass()))
@@ -76,7 +79,7 @@ public final class Carriers {
                 .map(Envelope::metadata);
     }
 
-    /** The event for a typed consumer, whose payload never counts as headers. */
+    /** Returns the event's metadata and payload for a typed consumer. The payload is never searched for headers. */
     public Envelope envelope(@Nullable Object payload) {
         List<?> carriers = values.stream()
                 .filter(value -> !value.equals(payload) && EventAttributes.areIn(value.getClass()))
@@ -89,7 +92,7 @@ public final class Carriers {
         }
     }
 
-    /** SmallRye's metadata has no defined order. */
+    /** Returns a sort key by transport, because SmallRye lists a message's metadata in no defined order. */
     private static int rank(Object carrier) {
         return EventAttributes.transport(carrier.getClass())
                 .map(EventAttributes.TRANSPORTS::indexOf)
@@ -101,7 +104,10 @@ public final class Carriers {
                 .findFirst();
     }
 
-    /** A payload or a record as it would be in binary mode, given the type that the consumer declares for it. */
+    /**
+     * Converts the payload or Kafka record of a structured-mode CloudEvent to binary mode, in the type that the
+     * consumer declares.
+     */
     @Nullable
     public Object toBinary(@Nullable Object payload, Type declared) {
         Optional<StructuredEvent> structured = structured();
@@ -109,7 +115,7 @@ public final class Carriers {
             return payload;
         }
         Class<?> type = raw(declared);
-        // A consumer of SmallRye's CloudEventMetadata keeps what the connector made, provided that it fits.
+        // A consumer of SmallRye's CloudEventMetadata gets the payload as the connector parsed it, if the type matches.
         boolean fits = type.isInstance(payload) || (type != String.class && type != byte[].class);
         if (payload != null && is(payload.getClass(), KafkaReader.RECORD)) {
             Class<?> valueType = raw(payloadType(declared));
@@ -120,7 +126,7 @@ public final class Carriers {
         return structured.get().isEnvelope(payload) || !fits ? structured.get().data(type) : payload;
     }
 
-    /** Returns {@code Object} for a wildcard or a type variable. */
+    /** Returns the raw class of a type, or {@code Object} for a wildcard or a type variable. */
     private static Class<?> raw(Type type) {
         Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return raw instanceof Class<?> plain ? plain : Object.class;

@@ -12,7 +12,10 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the attributes of a CloudEvent in whatever carries them, with the reader of the carrier's transport. */
+/**
+ * Reads the attributes of a CloudEvent from a carrier, which is any object with headers, such as a Kafka record, a
+ * connector's metadata or a map.
+ */
 public final class EventAttributes {
 
     static final KafkaReader KAFKA = new KafkaReader();
@@ -41,7 +44,7 @@ public final class EventAttributes {
                 key -> TRANSPORTS.stream().filter(reader -> reader.reads(key)).findFirst());
     }
 
-    /** Reads the event's identity from a carrier; empty if the carrier has no id. */
+    /** Reads the event's identity from an object with headers; empty if there is no id among them. */
     public static Optional<ReceivedEvent> read(Object carrier) {
         if (carrier instanceof ReceivedEvent event) {
             return Optional.of(event);
@@ -60,7 +63,9 @@ public final class EventAttributes {
         return transport(type).orElse(GENERIC);
     }
 
-    /** What the names of the carrier's CloudEvents attributes begin with; empty if it has no id. */
+    /**
+     * Returns the prefix of the CloudEvents headers in an object, such as {@code ce_}; empty if there is no id header.
+     */
     static Optional<String> prefix(Object carrier) {
         HeaderReader reader = reader(carrier.getClass());
         return reader.reads(carrier.getClass())

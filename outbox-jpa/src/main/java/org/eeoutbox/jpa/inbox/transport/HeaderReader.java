@@ -37,7 +37,10 @@ public interface HeaderReader {
         return null;
     }
 
-    /** The structured-mode event that the carrier holds; throws if it is unreadable. */
+    /**
+     * Returns the structured-mode CloudEvent in a record or its metadata, if there is one. Throws if the event is
+     * unreadable.
+     */
     default Optional<StructuredEvent> structured(Object carrier) {
         return Optional.empty();
     }

@@ -9,7 +9,7 @@ import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
 
-/** A record of a server's Kafka connector. Uses Kafka's classes by name. */
+/** Reads a {@code ConsumerRecord} of a server's Kafka connector by reflection. */
 record KafkaRecord(Object record) {
 
     RecordMetadata metadata() {

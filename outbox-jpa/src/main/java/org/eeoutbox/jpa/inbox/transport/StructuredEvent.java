@@ -41,7 +41,7 @@ public final class StructuredEvent {
         }
         if (JsonValue.NULL.equals(envelope.getOrDefault("id", JsonValue.NULL))
                 || Stream.of("specversion", "data", "data_base64").noneMatch(envelope::containsKey)) {
-            // It would otherwise be delivered as an event without data.
+            // Without this check, a body that is no CloudEvent would be delivered as an event without data.
             throw new OutboxMessageException(
                     "A message has the content type of a structured-mode CloudEvent, but its body"
                             + " lacks 'id' or 'specversion'. Send the whole event, or the content type of its data.");
@@ -49,8 +49,9 @@ public final class StructuredEvent {
     }
 
     /**
-     * The event in a message's body. The content type decides, since a structured message may repeat its attributes as headers.
-     * The outbox itself always publishes in binary mode, so a CloudEvent that is the payload of its event stays whole.
+     * Parses a message's body if it is a structured-mode CloudEvent. The content type decides, since a structured
+     * message may repeat its attributes as headers. The outbox itself always publishes in binary mode, so a CloudEvent
+     * that is merely the payload of an outbox event is not unwrapped.
      *
      * @param headers gives an attribute from the message's headers, by its bare name
      * @throws OutboxMessageException if the body should be an envelope, and is none
@@ -66,7 +67,7 @@ public final class StructuredEvent {
                 : withId(value, EventAttributes.text(headers.apply("id")));
     }
 
-    /** Empty unless the body is the envelope of exactly that event. */
+    /** Parses a body as a structured-mode CloudEvent; empty unless it is one and has the given id. */
     static Optional<StructuredEvent> withId(Object body, @Nullable String id) {
         try {
             return Optional.of(new StructuredEvent(body))
@@ -98,7 +99,10 @@ public final class StructuredEvent {
         return attributes;
     }
 
-    /** The data as text or bytes if the consumer declares so, otherwise in the form that the body has. */
+    /**
+     * Returns the event's data as {@code String} or {@code byte[]} if the consumer declares that type, and otherwise in
+     * the class of the message's body.
+     */
     @Nullable
     Object data(Class<?> declared) {
         Class<?> type = declared == String.class || declared == byte[].class ? declared : body.getClass();
@@ -108,7 +112,7 @@ public final class StructuredEvent {
                 return bytes;
             }
             String text = new String(bytes, UTF_8);
-            // String and Vert.x's JsonObject both have this constructor.
+            // String and Vert.x's JsonObject both have a constructor that takes a String.
             return declared.cast(
                     JsonValue.class.isAssignableFrom(type)
                             ? parse(text)

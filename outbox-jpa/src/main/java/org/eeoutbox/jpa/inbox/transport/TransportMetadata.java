@@ -17,16 +17,16 @@ import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 
-/** A view of the headers of another connector's message, through the readers of its transport. */
+/** Presents the headers of a message from a third-party connector as event metadata. */
 public final class TransportMetadata implements BrokerRecord {
 
     private final List<?> carriers;
     private final Function<String, @Nullable Object> attributes;
 
-    /** May include names that have no value. */
+    /** Lists the names of the CloudEvents attributes, possibly including some without a value. */
     private final Supplier<Stream<String>> names;
 
-    /** Read at the first use. */
+    /** Caches {@link #details()}; null until the first use. */
     private volatile @Nullable Map<String, String> details;
 
     private TransportMetadata(
@@ -36,7 +36,10 @@ public final class TransportMetadata implements BrokerRecord {
         this.attributes = attributes;
     }
 
-    /** All attributes come from one carrier and have one prefix, so that no other header can override them. */
+    /**
+     * Builds an event from a message's metadata objects and payload. All attributes come from one object and have one
+     * prefix, so that no other header can override them.
+     */
     public static Envelope envelope(List<?> carriers, Optional<StructuredEvent> structured, @Nullable Object payload) {
         if (structured.isPresent()) {
             return new Envelope(
@@ -69,8 +72,9 @@ public final class TransportMetadata implements BrokerRecord {
     }
 
     /**
-     * A structured-mode event that cannot be read. It stays whole, so that it can be parked, and in its aggregate if headers
-     * name one. It has no id, so {@link #unwrap} fails its delivery until it has been repaired.
+     * Wraps a structured-mode event that cannot be parsed. The whole body is kept so that it can be parked, under its
+     * aggregate if the headers name one. The result has no id, so {@link #unwrap} fails its delivery until it has been
+     * repaired.
      */
     static Envelope unreadable(List<?> carriers, @Nullable Object payload) {
         Envelope whole = envelope(carriers, Optional.empty(), payload);

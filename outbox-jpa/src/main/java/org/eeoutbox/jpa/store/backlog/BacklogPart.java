@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record BacklogPart(Kind kind, String channel, int shard) {
 
-    /** What the four numbers of a part's row mean. */
+    /** Which rows a backlog part covers, and so what the four numbers in its {@link Result} mean. */
     enum Kind {
         /** A shard of outbox_event: the events counted, their first and last position, and the shard's last position. */
         PENDING,
@@ -32,7 +32,8 @@ record BacklogPart(Kind kind, String channel, int shard) {
     }
 
     /**
-     * The result for one part. The kinds share one UNION, so they share its columns, which are read by number.
+     * The counts and times of one backlog part. All kinds of part are queried in one UNION, so they share its columns,
+     * which are read by number.
      *
      * @param index of the part in its statement
      * @param numbers as the part's {@link Kind} describes them
@@ -57,26 +58,35 @@ record BacklogPart(Kind kind, String channel, int shard) {
         }
     }
 
-    /** One {@link Result} per part. */
+    /** Builds the query that counts the given parts of the backlog, with one {@link Result} row for each. */
     static Fragment query(Syntax syntax, List<BacklogPart> parts) {
         return Fragment.unionAll(IntStream.range(0, parts.size())
                 .mapToObj(index -> parts.get(index).query(syntax, index))
                 .toList());
     }
 
-    /** One row per part of waiting events: its first due time, if any, and the current time. */
+    /**
+     * Builds a query that returns, for each shard of waiting events, the earliest due time, if any, and the current
+     * time.
+     */
     static Fragment firstDueQuery(Syntax syntax, List<BacklogPart> parts) {
         return Fragment.unionAll(
                 parts.stream().map(part -> part.firstDue(syntax)).toList());
     }
 
-    /** One row per part that has events that keep failing: its channel, and their number. */
+    /**
+     * Builds a query that returns, for each shard with repeatedly failing events, the channel and the number of those
+     * events.
+     */
     static Fragment failingQuery(Syntax syntax, List<BacklogPart> parts) {
         return Fragment.unionAll(
                 parts.stream().map(part -> part.failing(syntax)).toList());
     }
 
-    /** No index has the attempts, so only the events that are due next are examined. */
+    /**
+     * Builds the query that counts a shard's repeatedly failing events. No index covers the attempts, so only the
+     * events that are due next are examined.
+     */
     private Fragment failing(Syntax syntax) {
         String dueNext = "SELECT channel, attempts" + byTime("IS NOT NULL") + syntax.limit(COUNTED_OF_SHARD);
         return Fragment.of(

@@ -46,7 +46,10 @@ public final class JdbcBacklog implements Backlog {
     /** The limit for counting a channel's waiting events, blocked aggregates and quarantined events, and a shard's due events. */
     static final int MOST = 10_000;
 
-    /** The time and memory to plan a statement grow faster than its length. */
+    /**
+     * The maximum number of backlog parts in one UNION. The time and memory to plan a statement grow faster than its
+     * length.
+     */
     private static final int PARTS_PER_STATEMENT = 20;
 
     private static final Duration LONG = Duration.ofHours(1);
@@ -56,7 +59,11 @@ public final class JdbcBacklog implements Backlog {
     private final Schema schema;
     private final int shards;
 
-    /** Creates a backlog of channels with so many shards each, without connecting to the database. */
+    /**
+     * Creates a reader of the backlog, without connecting to the database.
+     *
+     * @param shards the number of shards of each channel
+     */
     public JdbcBacklog(DataSource dataSource, Schema schema, int shards) {
         this.dataSource = dataSource;
         this.runner = new SqlRunner(dataSource, schema::context);
@@ -124,7 +131,10 @@ public final class JdbcBacklog implements Backlog {
         return Optional.ofNullable(sql.instant(row, "due_at")).map(due -> Duration.between(now, due));
     }
 
-    /** The parts that may have rows, and the paused channels. */
+    /**
+     * The result of the first backlog query: the parts of the tables that may have rows to count, and the paused
+     * channels.
+     */
     private record Survey(List<BacklogPart> parts, Set<String> paused) {}
 
     private Survey survey(Set<String> names) {
@@ -159,7 +169,10 @@ public final class JdbcBacklog implements Backlog {
         return new Survey(parts, paused);
     }
 
-    /** The shard of scheduled events has no pending ones, so its row stands for what belongs to the whole channel. */
+    /**
+     * Returns the kind of rows that the survey's {@code has_rows} column refers to. The shard of scheduled events has
+     * no pending ones, so its column reports the whole channel's failures instead.
+     */
     private static Kind firstKind(int shard) {
         return shard == ScheduledEvents.SHARD ? Kind.FAILED : Kind.PENDING;
     }
@@ -182,7 +195,10 @@ public final class JdbcBacklog implements Backlog {
                 Fragment.of(byShard).where(Fragment.in("s.channel", channels))));
     }
 
-    /** Each statement takes its own connection, so that polls get their turn even in a pool of one. */
+    /**
+     * Runs one statement on a newly borrowed connection, so that the relay can poll between statements even with a pool
+     * of one.
+     */
     private <T> T query(Sql.Work<T> statement) {
         try {
             return runner.read(statement);
@@ -191,7 +207,10 @@ public final class JdbcBacklog implements Backlog {
         }
     }
 
-    /** The other channels whose events have waited for long. Perhaps no relay serves them any more, as after a rename. */
+    /**
+     * Returns the channels outside {@code served} whose oldest event has been due for an hour or more. Perhaps no relay
+     * publishes them any more, as after a rename.
+     */
     public Set<String> deserted(Set<String> served) {
         Set<String> others = others(served);
         read(others).forEach((channel, standing) -> {
@@ -202,7 +221,7 @@ public final class JdbcBacklog implements Backlog {
         return others;
     }
 
-    /** The registered channels apart from these. */
+    /** Returns the registered channels that are not in {@code served}. */
     public Set<String> others(Set<String> served) {
         Set<String> others = new TreeSet<>(channels());
         others.removeAll(served);
@@ -215,13 +234,16 @@ public final class JdbcBacklog implements Backlog {
         return new TreeSet<>(registered);
     }
 
-    /** Requests to reprocess share the channel of a consumer's copies, and do not count. */
+    /**
+     * Whether a consumer's parking channel has quarantined events. Requests to reprocess share that channel, and do not
+     * count.
+     */
     boolean hasQuarantinedCopies(String channel) {
         String copies = "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND format <> " + ReprocessRequest.FORMAT;
         return query(sql -> sql.exists(copies + sql.syntax().limit(1), channel));
     }
 
-    /** What is known of one channel so far. */
+    /** Adds up the backlog counts of one channel. */
     private static final class Count {
 
         private long pending;
@@ -256,7 +278,7 @@ public final class JdbcBacklog implements Backlog {
                 return known;
             }
             Duration found = Duration.between(since, now);
-            // Nodes' clocks differ from the database's: a negative age is none.
+            // Nodes' clocks differ from the database's, so a negative age counts as zero.
             return Collections.max(List.of(found, known == null ? Duration.ZERO : known));
         }
 

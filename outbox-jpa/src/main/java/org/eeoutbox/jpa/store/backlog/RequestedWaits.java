@@ -17,19 +17,20 @@ public final class RequestedWaits {
     /** The error kind of a parked event that waits while its consumer's circuit breaker is open. */
     public static final String CIRCUIT_OPEN = "circuit-open";
 
-    /** So many of a shard's events with a due time are examined, the earliest first. */
+    /** The maximum number of waiting events that are examined in each shard, earliest due time first. */
     private static final int EXAMINED = 1_000;
 
     private RequestedWaits() {}
 
-    /** Whether an error kind is that of such a wait. */
+    /** Whether an error kind means that the consumer has requested a wait, or that its circuit breaker is open. */
     public static boolean includes(@Nullable String kind) {
         return Failed.RETRY_AFTER.equals(kind) || CIRCUIT_OPEN.equals(kind);
     }
 
     /**
-     * The FROM and WHERE clauses for those of one shard, with the columns {@code id} and {@code occurred_at}. The channel is the
-     * only parameter. A replay is left out, since its age says nothing about the wait.
+     * Returns the FROM and WHERE clauses for a shard's events that wait at their consumer's request or for its circuit
+     * breaker. The columns include {@code id} and {@code occurred_at}, and the channel is the only parameter. Replayed
+     * events are left out, since their age says nothing about the wait.
      */
     public static String in(Syntax syntax, int shard) {
         return " FROM (SELECT id, occurred_at, reason, error_kind FROM outbox_waiting WHERE channel = ? AND shard = "

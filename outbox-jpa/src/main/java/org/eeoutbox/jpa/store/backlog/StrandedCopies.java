@@ -10,15 +10,15 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.Backlog;
 
 /**
- * Watches the parking channels that this deployment does not park in, and names each once if nobody retries its events.
- * Another application or version on the same tables may have the consumer, and then its events do not become overdue.
- * Thread-safe.
+ * Warns, once per channel, of parked events that nobody retries. Only the parking channels that this deployment does
+ * not park in are checked. Another application or version on the same tables may have the consumer, and then the events
+ * do not become overdue. Thread-safe.
  */
 public final class StrandedCopies {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
-    /** As for {@code outboxctl doctor}. */
+    /** How long a parked event may be due before it is reported. {@code outboxctl doctor} uses the same limit. */
     private static final Duration OVERDUE = Duration.ofMinutes(1);
 
     private final Set<String> watched = ConcurrentHashMap.newKeySet();
@@ -30,18 +30,24 @@ public final class StrandedCopies {
         this.checkedAt = nanoClock.getAsLong();
     }
 
-    /** Takes the registered channels that this deployment has not opened. */
+    /** Sets the parking channels to check, given the registered channels that this deployment has not opened. */
     public void watch(Set<String> others) {
         watched.retainAll(others);
         others.stream().filter(name -> ParkingChannel.parse(name).isPresent()).forEach(watched::add);
     }
 
-    /** Once a minute, and only while there is such a channel: a copy that waits for its retry becomes overdue later. */
+    /**
+     * Whether there are channels to check and a minute has passed. The check is repeated, because a parked event that
+     * waits for its retry becomes overdue only later.
+     */
     public boolean isCheckDue() {
         return !watched.isEmpty() && clock.getAsLong() - checkedAt >= OVERDUE.toNanos();
     }
 
-    /** Checks the watched channels. The relay delivers the {@code served} ones, so only their quarantine can be stranded. */
+    /**
+     * Warns of parked events that are overdue or quarantined. This relay still delivers the {@code served} channels, so
+     * only quarantined events are reported for them.
+     */
     public void check(JdbcBacklog backlog, Set<String> served) {
         for (String name : served) {
             if (watched.contains(name) && backlog.hasQuarantinedCopies(name) && watched.remove(name)) {

@@ -14,7 +14,7 @@ import org.eeoutbox.spi.ShardId;
 /** The row of an event that local consumers are processing, which an operator may have changed or removed meanwhile. */
 public record ClaimedRow(Sql sql, Dialect dialect, OutboxEvent event) {
 
-    /** Whether it is pending or waiting, with the content that was claimed. */
+    /** Whether the event is still pending or waiting, with the content that it had when it was claimed. */
     public boolean isUnchanged() throws SQLException {
         String select = "SELECT " + EventColumns.ALL + ", " + ClaimReader.Source.EVENTS.extra() + " FROM ";
         String query = select + "outbox_event WHERE id = ? UNION ALL " + select + "outbox_waiting WHERE id = ?";
@@ -24,11 +24,12 @@ public record ClaimedRow(Sql sql, Dialect dialect, OutboxEvent event) {
     }
 
     /**
-     * The same, and it stays so until the transaction ends. The end of its claim moves a row from outbox_event to
-     * outbox_waiting, so they are locked in that order. Without the privilege to lock the first, only the claim protects it.
+     * Locks the event's row until the transaction ends, and returns whether it {@linkplain #isUnchanged is unchanged}.
+     * The end of a claim moves a row from outbox_event to outbox_waiting, so the tables are tried in that order.
+     * Without the privilege to lock rows of outbox_event, only the claim protects a row there.
      *
-     * <p>A row that is locked in outbox_event cannot leave, so outbox_waiting is not locked then. On InnoDB that lock would wait
-     * for a claim's uncommitted insert, while the claim waits to delete the locked row: a deadlock.
+     * <p>A row that is locked in outbox_event cannot leave, so outbox_waiting is not locked then. On InnoDB that lock
+     * would wait for a claim's uncommitted insert, while the claim waits to delete the locked row: a deadlock.
      */
     public boolean lockIfUnchanged() throws SQLException {
         boolean locked = dialect.mayLockPendingEvents(sql) && lock("outbox_event");

@@ -25,10 +25,13 @@ public final class ConsumerTable {
 
     public static final int SCHEMA_VERSION = 6;
 
-    /** The schema version that has added the event types. */
+    /** The schema version that added the event types to outbox_consumer. */
     public static final int TYPES_VERSION = 7;
 
-    /** An idle store is polled at least every ten minutes, so a renewal may be that late. */
+    /**
+     * How long a consumer counts as running after its row was renewed. Allows for a renewal that is ten minutes late,
+     * since an idle store may be polled that rarely.
+     */
     public static final Duration VALIDITY = Duration.ofMinutes(30);
 
     public static final int MAX_NAME = 255;
@@ -36,7 +39,10 @@ public final class ConsumerTable {
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
     private static final Duration RENEWAL = Duration.ofMinutes(10);
 
-    /** The tables may be migrated, or the roles renewed, while the relay runs. */
+    /**
+     * The delay before a failed renewal is retried. The tables may be migrated, or privileges granted, while the relay
+     * runs.
+     */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final LongSupplier clock;
@@ -49,7 +55,7 @@ public final class ConsumerTable {
         this.dueAt = nanoClock.getAsLong();
     }
 
-    /** They are sorted, so that two nodes lock their rows in the same order. */
+    /** Sets the consumers that this relay records. Sorts them, so that two nodes lock their rows in the same order. */
     public void offer(Collection<ServedConsumer> consumers) {
         own = consumers.stream()
                 .filter(each -> each.name().length() <= MAX_NAME)
@@ -61,14 +67,20 @@ public final class ConsumerTable {
         types = Map.copyOf(taken);
     }
 
-    /** The channels of their copies and requests. */
+    /**
+     * Returns the parking channels of this relay's consumers, which contain their parked events and requests to
+     * reprocess.
+     */
     public Set<String> channels() {
         return own.stream()
                 .map(each -> Parking.channel(each.channel(), each.name()))
                 .collect(Collectors.toSet());
     }
 
-    /** A failure keeps nothing else from working. An operator's request is then refused, with the possible causes. */
+    /**
+     * Renews the rows of this relay's consumers when that is due. A failure is only logged: delivery continues, and an
+     * operator's request to reprocess is refused with the possible causes.
+     */
     public void renewIfDue(SqlRunner relay) {
         long now = clock.getAsLong();
         if (own.isEmpty() || now - dueAt < 0) {
@@ -84,7 +96,7 @@ public final class ConsumerTable {
         }
     }
 
-    /** Returns false if the tables are too old. */
+    /** Inserts or updates the row of each consumer. Returns false if the schema is too old to have outbox_consumer. */
     private boolean write(Sql sql) throws SQLException {
         if (!Migrations.has(sql, SCHEMA_VERSION)) {
             return false;

@@ -15,7 +15,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 
-/** The journal in outbox_node and outbox_call. */
+/** Stores the {@link CallJournal}, which detects calls that crash their node, in outbox_node and outbox_call. */
 public record JdbcCallJournal(SqlRunner runner) implements CallJournal {
 
     public static final int SCHEMA_VERSION = 8;

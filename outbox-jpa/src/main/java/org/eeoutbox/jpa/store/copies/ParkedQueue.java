@@ -17,15 +17,16 @@ import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 
 /**
- * Reads one aggregate's ordered, undelivered copies on a consumer's channel. Each answer comes from one statement, so that a
- * row which moves between the tables is seen in one of them.
+ * Reads the queue of one aggregate's parked copies, which are its ordered, undelivered events on a consumer's parking
+ * channel. Each result comes from one statement, so that a row which moves between the tables is seen in one of them.
  *
- * <p>An index by aggregate on all of outbox_event would slow down capture. PostgreSQL has a partial one for copies. Elsewhere
- * the shard's pending copies must be scanned, so the other tables are asked first, and often settle the question.
+ * <p>An index by aggregate on all of outbox_event would slow down capture. PostgreSQL has a partial one for copies.
+ * Elsewhere the shard's pending copies must be scanned, so the other tables are asked first, and often settle the
+ * question.
  */
 public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
 
-    /** A longer queue is not worth waiting for. */
+    /** The longest queue of parked copies for which a new event waits, instead of being parked behind it. */
     private static final int MAX_DRAINING = 16;
 
     private static final int MAX_OUTSIDE = 1_000;
@@ -33,8 +34,9 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
     private static final String ORDERED = "sequence IS NOT NULL";
 
     /**
-     * The first condition is that of outbox_event_parked. CONCAT rules out the claim's index, which the planner prefers while
-     * its statistics do not know the channel's backlog.
+     * A condition on the channel that selects the partial index outbox_event_parked, whose predicate is the LIKE.
+     * CONCAT rules out the claim's index, which the planner prefers while its statistics do not know the channel's
+     * backlog.
      */
     static final String BY_INDEX = "channel LIKE '%@%' AND CONCAT(channel, '') = ?";
 
@@ -46,9 +48,13 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         }
     }
 
-    /** Ordered events that wait are always behind a block, so outbox_waiting need not be read. */
+    /**
+     * Reads whether the aggregate has parked copies, and whether they are about to drain. An aggregate with ordered
+     * events in outbox_waiting is always blocked, so that table need not be read.
+     */
     public Parking.State state() throws SQLException {
-        // Parking creates a counter, and one with unpublished events is deleted only after the floor has been raised.
+        // An aggregate with parked copies has a sequence counter, unless that was deleted, which first raises the
+        // sequence floor.
         Fragment counter = Fragment.of("SELECT 'parked' FROM outbox_aggregate").where(aggregate());
         Fragment floor =
                 Fragment.of("SELECT 'parked' FROM outbox_schema WHERE version < 0 AND applied_at > ?", Instant.EPOCH);
@@ -68,7 +74,10 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
                 : Parking.State.DRAINING;
     }
 
-    /** Scheduled events are outside the queue. Their copies are delayed rows, which the relay keeps in order until they fail. */
+    /**
+     * Whether the aggregate has parked copies of scheduled events that have not failed yet. Such copies are delayed
+     * rows outside the queue, which the relay keeps in order until they fail.
+     */
     public boolean hasScheduled() throws SQLException {
         String untried = "sequence IS NULL AND attempts = 0 AND reason IN ('" + Waiting.DELAYED + "', '"
                 + Waiting.RUNNING + "')";
@@ -80,7 +89,10 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return orders(first(Map.of(), copies));
     }
 
-    /** If the other tables have enough copies, only pending ones before those matter, unless they have moved meanwhile. */
+    /**
+     * Reads the queue's first copies that have the given headers. Without the index, the waiting and quarantined copies
+     * limit the scan of outbox_event if there are enough of them. The limit is dropped if they have moved meanwhile.
+     */
     private List<Copy> first(Map<String, String> having, int copies) throws SQLException {
         String order = " ORDER BY position" + sql.syntax().limit(copies);
         boolean indexed = isIndexed();
@@ -96,7 +108,9 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return read(queue(pending(indexed, ORDERED)), having, order);
     }
 
-    /** Whether an event precedes the last copy from its counter. */
+    /**
+     * Whether an event precedes the last parked copy that was numbered by the same sequence counter of the producer.
+     */
     public boolean hasLater(EventOrder event) throws SQLException {
         String order = " ORDER BY position DESC" + sql.syntax().limit(1);
         boolean indexed = isIndexed();
@@ -113,7 +127,10 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return sql.list(row -> row.getLong(1), query).contains(copy.sequence());
     }
 
-    /** The copies that precede an event, among the queue's first from its counter and those outside the queue. */
+    /**
+     * Returns parked copies that precede an event in its producer's sequence. Examines only the queue's first copy from
+     * that sequence, and the unordered copies.
+     */
     List<EventOrder> earlierThan(EventOrder event) throws SQLException {
         String unordered = "sequence IS NULL";
         List<Fragment> outside = List.of(
@@ -127,7 +144,10 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
                 .toList();
     }
 
-    /** A name that was cut to length may have lost the separator, by which the index knows a consumer's channel. */
+    /**
+     * Whether the partial index of parked copies covers this channel. The index recognises a parking channel by its
+     * separator, which a truncated name may have lost.
+     */
     private boolean isIndexed() throws SQLException {
         return isIndexed(sql, key.channel());
     }
@@ -154,7 +174,10 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return Fragment.of("outbox_quarantine").where(aggregate());
     }
 
-    /** A quarantined copy that does not block its aggregate was skipped. */
+    /**
+     * Selects the aggregate's waiting copies, and the quarantined copy that blocks it. Any other quarantined copy was
+     * skipped, and has left the queue.
+     */
     private List<Fragment> behindBlock() {
         return List.of(
                 waiting(ORDERED),

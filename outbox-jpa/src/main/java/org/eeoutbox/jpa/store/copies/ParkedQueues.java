@@ -12,22 +12,37 @@ import java.util.stream.Collectors;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 
-/** Asks what {@link ParkedQueue#state} does, for many aggregates of one type on a consumer's channel. */
+/**
+ * Finds which of many aggregates of one type may have parked copies for a consumer. This is the bulk form of {@link
+ * ParkedQueue#state}.
+ */
 public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<String> shardOf) {
 
-    /** The most ids in one statement. */
+    /** The maximum number of aggregate ids in one statement. */
     public static final int MAX_IDS = 500;
 
-    /** Beyond this, long queues might hide short ones. */
+    /**
+     * The maximum number of parked copies to read. At this limit long queues might hide short ones, so every candidate
+     * is assumed to have a queue.
+     */
     private static final int MAX_ROWS = 1_000;
 
-    /** Parking creates a counter, and one with unpublished events is deleted only after the floor has been raised. */
+    /**
+     * Selects a row if the sequence floor has ever been raised. Until then, every aggregate with parked copies has a
+     * counter in outbox_aggregate.
+     */
     private static final String FLOOR = "SELECT '' FROM outbox_schema WHERE version < 0 AND applied_at > ?";
 
-    /** What the floor's row selects. No aggregate has this id. */
+    /**
+     * The value that {@link #FLOOR} selects, meaning that any aggregate may have parked copies. No aggregate has this
+     * id.
+     */
     private static final String ANY = "";
 
-    /** Far cheaper than a list of ids, and enough for a consumer that has never failed. MIN always uses the primary key. */
+    /**
+     * Whether a parking channel may have any copies. This is far cheaper than a query by ids, and enough for a consumer
+     * that has never failed. MIN always uses the primary key.
+     */
     public static boolean mayExistOn(Sql sql, String channel) throws SQLException {
         return sql
                 .strings(
@@ -38,7 +53,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
                 .anyMatch(Objects::nonNull);
     }
 
-    /** Returns the ids that have a queue, and perhaps more. */
+    /** Returns the ids of the aggregates that have parked copies, possibly with false positives. */
     public Set<String> mayExist(Collection<String> ids) throws SQLException {
         Set<String> parked = new HashSet<>(strings(
                 held(ids), select("outbox_aggregate WHERE channel = ?", ids), Fragment.of(FLOOR, Instant.EPOCH)));
@@ -67,7 +82,11 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         return select("outbox_blocked WHERE held = " + sql.syntax().literal(true) + " AND channel = ?", ids);
     }
 
-    /** The rows have one parameter, the channel. */
+    /**
+     * Builds a query for the given aggregate ids.
+     *
+     * @param rows a table and a WHERE clause whose only parameter is the channel
+     */
     private Fragment select(String rows, Collection<String> ids) {
         return Fragment.of("SELECT aggregateid FROM " + rows, channel)
                 .and("aggregatetype = ?", type)

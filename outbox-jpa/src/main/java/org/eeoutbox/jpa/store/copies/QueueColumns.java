@@ -29,7 +29,10 @@ public final class QueueColumns {
     private final Set<String> wanted = new CopyOnWriteArraySet<>();
     private final Map<String, Boolean> indexed = new ConcurrentHashMap<>();
 
-    /** The columns of one claim. */
+    /**
+     * Chooses the parking channels whose queues the next claim checks: those that a delivery has asked about, if they
+     * are indexed.
+     */
     public Selection select(Sql sql) throws SQLException {
         List<String> channels = new ArrayList<>();
         for (String channel : wanted) {
@@ -43,7 +46,10 @@ public final class QueueColumns {
         return new Selection(channels, sql.syntax());
     }
 
-    /** The range and the order rule out outbox_blocked_shard, which seems as cheap while the table is empty. */
+    /**
+     * Returns the SQL condition that the aggregate of row {@code e} has no parked copies. The range and the ORDER BY
+     * keep the planner from using outbox_blocked_shard, which seems as cheap while the table is empty.
+     */
     private static String isEmpty(Syntax syntax) {
         return "((SELECT 1 FROM outbox_blocked x WHERE held = " + syntax.literal(true) + " AND channel = ?"
                 + " AND aggregatetype = e.aggregatetype AND aggregateid >= e.aggregateid AND aggregateid <= e.aggregateid"
@@ -53,7 +59,7 @@ public final class QueueColumns {
                 + syntax.limit(1) + ") IS NULL)";
     }
 
-    /** The consumers' channels that one statement reads. */
+    /** The parking channels for which one claim statement has an extra column. */
     public final class Selection {
 
         private final List<String> channels;
@@ -64,7 +70,7 @@ public final class QueueColumns {
             this.syntax = syntax;
         }
 
-        /** What follows the select list, for the row {@code e}. */
+        /** Returns the columns to append to the claim's select list, whose event row must have the alias {@code e}. */
         public Fragment columns() {
             Fragment columns = Fragment.EMPTY;
             for (int i = 0; i < channels.size(); i++) {

@@ -13,13 +13,19 @@ import org.eeoutbox.jpa.store.ShardNumbers;
 import org.eeoutbox.jpa.store.Waiting;
 
 /**
- * Stores {@linkplain ReprocessRequest requests to reprocess} on one consumer's channel. The caller keeps other operators away.
+ * Stores {@linkplain ReprocessRequest requests to reprocess} on one consumer's parking channel. The caller must lock
+ * out concurrent operators.
  *
  * @param channel such as {@code orders@billing}
  */
 public record RequestRows(Sql sql, String channel) {
 
-    /** Makes relays find the channel's rows. They register it themselves only for a consumer that parks events. */
+    /**
+     * Registers the parking channel so that relays find its rows. Relays register it themselves only for a consumer
+     * that parks events.
+     *
+     * @param like the channel whose number of shards is copied
+     */
     public void register(String like) throws SQLException {
         int shards = ShardNumbers.of(sql, like, 1);
         if (ShardNumbers.addChannel(sql, channel, shards, Publisher.RELAY)) {
@@ -27,7 +33,10 @@ public record RequestRows(Sql sql, String channel) {
         }
     }
 
-    /** Like a replayed event, a request is due at once, blocks nothing, and keeps the position of the row that it repeats. */
+    /**
+     * Inserts a request to reprocess an event. Like a replayed event, the request is due at once, blocks nothing, and
+     * keeps the original's position.
+     */
     public void insert(UUID id, OutboxEvent repeated, Map<String, String> headers) throws SQLException {
         OutboxMessage message = repeated.message();
         sql.update(

@@ -17,22 +17,29 @@ import org.eeoutbox.operations.AggregateKey;
 /**
  * Finds out whether a parked copy's predecessor was skipped or discarded, so that the inbox need not wait for it.
  *
- * <p>From schema version 5 the operation's audit row names the producer's event, and so excuses exactly its successor. Other
- * skips show only as a gap in the numbers of the copies, and excuse the next copy, whichever event that is.
+ * <p>From schema version 5, the operation's audit row identifies the producer's event, so only its direct successor may
+ * follow the gap. Other skips show only as a gap in the sequence of the copies, and then the next copy is accepted,
+ * whichever event it is.
  */
 public record SkippedCopies(Sql sql, OutboxEvent copy) {
 
-    /** Whether the audit has the columns. */
+    /** Whether outbox_audit has the columns that identify a skipped copy, which schema version 5 added. */
     public static boolean canBeRecorded(Sql sql) throws SQLException {
         return sql.exists("SELECT 1 FROM outbox_schema WHERE version = 5");
     }
 
-    /** What the audit stores of a source. It may contain the aggregate's id, which an erasure would not remove from there. */
+    /**
+     * Returns an event's source as outbox_audit stores it. The aggregate's id is masked, since an erasure would not
+     * remove it from that column.
+     */
     public static String source(Position position) {
         return position.source().replace(position.aggregateId(), "*");
     }
 
-    /** A recorded skip excuses nothing while an earlier event is parked, since that one would be late afterwards. */
+    /**
+     * Whether the copy may be processed without its predecessor, because that was skipped or discarded. A skip in the
+     * audit does not count while an earlier event is still parked, which would then arrive late.
+     */
     public boolean excusePredecessor(String consumer) throws SQLException {
         EventOrder event = new EventOrder(copy.message().headers());
         Position position = event.position().orElse(null);
@@ -48,9 +55,13 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
                         && !isEarlierParked(event, position, consumer));
     }
 
-    /** An event that is late already does not count. */
+    /**
+     * Whether an earlier event of the aggregate is still parked. Ignores events that the consumer's sequence has
+     * already passed.
+     */
     private boolean isEarlierParked(EventOrder event, Position position, String consumer) throws SQLException {
-        // The inbox has a foreign event under its tenant's name, which the copy's own id has too.
+        // For events that no outbox produced, the inbox qualifies the aggregate id with the tenant, as the parked copy
+        // does.
         Optional<Long> processed = TenantNames.of(copy.message()).isPresent()
                 ? lastProcessed(consumer, position, copy.message().aggregateId())
                 : Optional.empty();
@@ -80,7 +91,10 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
                 .and("origin_sequence = ?", successor.previousSequence().orElseThrow()));
     }
 
-    /** An event that is discarded behind an unpublished one cannot pass its predecessor on to an event that is fired later. */
+    /**
+     * Whether the audit shows that the predecessor was discarded on the original channel, for all consumers. Discarding
+     * an event behind an unpublished one leaves a gap before the next event that is fired.
+     */
     private boolean isDiscardedForAll(Position successor) throws SQLException {
         AggregateKey key = aggregate();
         ParkingChannel parked = ParkingChannel.parse(key.channel()).orElse(null);

@@ -27,14 +27,18 @@ public record SubscriptionTable(Sql sql) {
 
     private static final String KEY = " WHERE channel = ? AND consumer = ?";
 
-    /** Release 6 gives each row of one report its own time on MySQL and MariaDB. */
+    /**
+     * Rows whose times differ by at most this much count as reported together. Release 6 gives each row its own time on
+     * MySQL and MariaDB.
+     */
     private static final Duration SAME_REPORT = Duration.ofSeconds(2);
 
     /**
-     * One consumer.
+     * A consumer's row in outbox_subscription.
      *
      * @param running whether a node has reported it lately
-     * @param bypassed whether a running node has since reported its channel without it, and so does not wait for its pause
+     * @param bypassed whether a running node has since reported its channel without it, and so does not wait for its
+     *     pause
      * @param seenAt when it was last reported
      */
     public record Row(
@@ -44,12 +48,15 @@ public record SubscriptionTable(Sql sql) {
             Optional<ConsumerPause> pause,
             Instant seenAt) {
 
-        /** Whether one deployment is known to have both consumers, since a node reports all its own with one time. */
+        /**
+         * Whether one deployment is known to have both consumers. A node reports all its consumers with the same
+         * timestamp.
+         */
         public boolean isDeployedWith(Row other) {
             return seenAt.equals(other.seenAt);
         }
 
-        /** The channels that no relay claims because of its pause. */
+        /** Returns the channels that no relay claims because this consumer is paused. */
         public Set<String> stoppedChannels() {
             if (!running || pause.isEmpty()) {
                 return Set.of();
@@ -58,7 +65,10 @@ public record SubscriptionTable(Sql sql) {
         }
     }
 
-    /** The rows are written in one order, so that two nodes do not deadlock. Names that do not fit are left out. */
+    /**
+     * Records a node's consumers as running, except those whose names are too long for the table. The rows are written
+     * in a fixed order, so that two nodes do not deadlock.
+     */
     public void report(List<Subscription> consumers) throws SQLException {
         String update = "UPDATE outbox_subscription SET is_local = ?, parks = ?, seen_at = ?" + KEY;
         String insert = "INSERT INTO outbox_subscription (is_local, parks, seen_at, channel, consumer)"
@@ -76,7 +86,7 @@ public record SubscriptionTable(Sql sql) {
         }
     }
 
-    /** The own channels of the paused consumers. */
+    /** Returns the parking channels of the paused consumers. */
     public Set<String> paused() throws SQLException {
         return Set.copyOf(sql.list(
                 row -> Parking.channel(row.getString("channel"), row.getString("consumer")),
@@ -108,14 +118,14 @@ public record SubscriptionTable(Sql sql) {
                 seen);
     }
 
-    /** Returns false if it is paused already. */
+    /** Pauses a consumer, and returns false if it was already paused. */
     public boolean pause(Subscription consumer, String actor, String reason) throws SQLException {
         String update = "UPDATE outbox_subscription SET paused_since = CURRENT_TIMESTAMP, paused_by = ?,"
                 + " pause_reason = ?" + KEY + " AND paused_since IS NULL";
         return sql.update(update, actor, reason, consumer.channel(), consumer.consumer()) > 0;
     }
 
-    /** Returns false if it is not paused. */
+    /** Resumes a consumer, and returns false if it was not paused. */
     public boolean resume(Subscription consumer) throws SQLException {
         String update = "UPDATE outbox_subscription SET paused_since = NULL, paused_by = NULL, pause_reason = NULL"
                 + KEY + " AND paused_since IS NOT NULL";

@@ -1,4 +1,4 @@
-/** Reads and writes what belongs to a consumer's own channel: parked copies of events, and requests to reprocess. */
+/** Reads and writes the rows of a consumer's parking channel: parked copies of events, and requests to reprocess. */
 @NullMarked
 package org.eeoutbox.jpa.store.copies;
 

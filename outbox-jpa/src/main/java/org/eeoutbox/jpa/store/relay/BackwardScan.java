@@ -19,12 +19,13 @@ import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * One pass over a shard, a slice per claim, that finds the first events of all aggregates but the busy ones.
+ * Searches a shard for the first events of the aggregates that wait behind a few {@linkplain BusyAggregates busy ones}.
+ * An instance makes one pass, and scans one slice of rows per claim.
  *
- * <p>Invariant: each unpublished predecessor of a found event was found too, or lies below {@link #cursor}. The pass runs
- * from the tail to the head for that reason: once an event is visible its predecessors have committed, so later slices
- * see them. A forward pass would miss those that commit behind it. Blocked aggregates have predecessors in other tables,
- * so each claim must call {@link #dropBlocked} first, under the shard's lock.
+ * <p>Invariant: each unpublished predecessor of a found event was found too, or lies below {@link #cursor}. The pass
+ * runs from the tail to the head for that reason: once an event is visible its predecessors have committed, so later
+ * slices see them. A forward pass would miss those that commit behind it. Blocked aggregates have predecessors in other
+ * tables, so each claim must call {@link #dropBlocked} first, under the shard's lock.
  */
 final class BackwardScan {
 
@@ -42,7 +43,7 @@ final class BackwardScan {
     private final Set<BlockedAggregates.Key> busy;
     private final long searchedBefore;
 
-    /** In order of position. */
+    /** The events of non-busy aggregates that the scan has found, in order of position. */
     private final List<Found> found = new ArrayList<>();
 
     private long cursor = Long.MAX_VALUE;
@@ -51,7 +52,12 @@ final class BackwardScan {
     private boolean foundAny;
     private boolean overflowed;
 
-    /** Positions up to {@code searchedBefore} are scanned only for the predecessors of later events. */
+    /**
+     * Starts a scan at the shard's newest event.
+     *
+     * @param searchedBefore the position up to which an earlier scan has searched; those rows are scanned only for the
+     *     predecessors of later events
+     */
     BackwardScan(ShardId shard, String table, Set<BlockedAggregates.Key> busy, long searchedBefore) {
         this.shard = shard;
         this.table = table;
@@ -77,7 +83,7 @@ final class BackwardScan {
     }
 
     /**
-     * Scans the next slice. Events are taken from a second statement, and only up to a position that the first has seen,
+     * Scans the next slice of rows. One statement finds the slice's bounds and a second reads the events within them,
      * because a single MariaDB snapshot can show an event without its predecessor.
      */
     void advance(Sql sql, long head, int rows, BlockedAggregates blocked) throws SQLException {
@@ -110,7 +116,10 @@ final class BackwardScan {
                 .toArray();
     }
 
-    /** Keeps a prefix of each aggregate, so that a second busy one cannot displace the rest. */
+    /**
+     * Limits the found events to the first ones of each aggregate, so that another large aggregate cannot displace the
+     * rest.
+     */
     private void trim() {
         List<Found> all = List.copyOf(found);
         Map<BlockedAggregates.Key, Integer> counts = new HashMap<>();
@@ -123,10 +132,13 @@ final class BackwardScan {
         overflowed |= found.size() < all.size();
     }
 
-    /** Reads the first found events. One is forgotten only when its row is gone, since a claim may not publish it. */
+    /**
+     * Reads the rows of the first events that the scan has found. An event stays listed until its row is gone, since a
+     * claim may end without publishing it.
+     */
     List<Row> read(Sql sql, int rows, long bytes, Sql.Mapper<Row> mapper) throws SQLException {
         int limit = Math.min(rows, MAX_PER_CLAIM);
-        // Twice the limit, because those of the previous claim are still listed.
+        // Twice the limit is examined, because the events of the previous claim are still listed.
         List<Found> first = found.subList(0, Math.min(found.size(), 2 * limit));
         Map<UUID, Integer> sizes = new HashMap<>();
         select(
@@ -165,12 +177,15 @@ final class BackwardScan {
         return found.isEmpty();
     }
 
-    /** The position up to which the next pass need not search. */
+    /** Returns the position up to which the shard's next scan need not search. */
     long searched() {
         return overflowed ? 0 : Math.max(tail, searchedBefore);
     }
 
-    /** The rows to charge for this pass. One that finds nothing is free, since the next does not repeat it. */
+    /**
+     * Returns the number of scanned rows, which determines the delay before the next scan. Returns 0 if nothing was
+     * found, since the next scan skips those rows.
+     */
     long cost() {
         return foundAny ? scanned : 0;
     }

@@ -23,7 +23,10 @@ final class BusyAggregates {
     private long events;
     private long lastPosition;
 
-    /** Rows that are read again, as during a broker outage, count once. */
+    /**
+     * Adds a claim's rows to the sample of events per aggregate. Rows that are read again, as during a broker outage,
+     * count once.
+     */
     void count(List<Row> head) {
         for (Row row : head) {
             if (row.event().position() > lastPosition && !row.isHeld()) {
@@ -37,7 +40,10 @@ final class BusyAggregates {
         }
     }
 
-    /** A dominant aggregate must have been busy in the previous sample too, so short bursts do not count. */
+    /**
+     * Determines from a full sample which aggregates are busy, and whether they dominate the shard. A dominant
+     * aggregate must have been busy in the previous sample too, so short bursts do not count.
+     */
     private void endSample() {
         Set<BlockedAggregates.Key> now = new HashSet<>();
         int ofDominant = 0;
@@ -62,7 +68,7 @@ final class BusyAggregates {
         return busy;
     }
 
-    /** How many events have been counted. */
+    /** Returns the total number of claimed events in all samples so far. */
     long events() {
         return events;
     }

@@ -24,10 +24,13 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
-/** Claims shards, and keeps what one claim has learned for the next. All threads of a store share one instance. */
+/**
+ * Claims shards, and caches their blocked aggregates and read positions between claims. All threads of a store share
+ * one instance.
+ */
 final class Claims {
 
-    /** A read counts as long if it takes more than the longest hold divided by this. */
+    /** A claim checks that it still has its lock if reading took longer than {@code maxHold} divided by this number. */
     private static final int LONG_READ = 20;
 
     private final Schema schema;
@@ -50,7 +53,10 @@ final class Claims {
         return schema.dialect();
     }
 
-    /** The reader is created when the database is first reached. */
+    /**
+     * Returns the dialect's claim reader. It is created at the first use, since the dialect is unknown until the
+     * database is reached.
+     */
     ClaimReader reader() {
         ClaimReader known = reader;
         return known == null ? createReader(dialect()) : known;
@@ -102,7 +108,8 @@ final class Claims {
             throws SQLException {
         ShardId shard = lock.shard();
         QueueColumns queues = queueColumns.computeIfAbsent(shard.channel(), channel -> new QueueColumns());
-        // Removed while in use: a failed read discards it, and a thread that has lost its lock does not share it.
+        // The reader leaves the map while in use, so that a failed read discards it and a thread that has lost its lock
+        // does not share it.
         FairReader backlog =
                 Objects.requireNonNullElseGet(backlogs.remove(shard), () -> new FairReader(reader(), queues));
         ClaimReader.Page<Row> page = backlog.events(sql, lock, blocks, rows, bytes);
@@ -117,13 +124,16 @@ final class Claims {
         return new Transitions(sql, dialect(), shard).settle(outcome, held, history.keeps(sql, shard.channel()));
     }
 
-    /** After a failure, the server may have lost its last changes and may use positions again. */
+    /**
+     * Clears the cached read positions. After a failure, the database may have lost its last changes and may assign
+     * positions again.
+     */
     void forgetPositions() {
         Optional.ofNullable(reader).ifPresent(ClaimReader::reset);
         backlogs.clear();
     }
 
-    /** For tables that have been recreated. */
+    /** Clears the cached read positions and blocked aggregates, after the tables have been recreated. */
     void forgetAll() {
         forgetPositions();
         blocked.clear();

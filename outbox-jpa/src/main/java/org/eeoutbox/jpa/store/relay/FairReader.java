@@ -34,7 +34,7 @@ final class FairReader {
     /** The first position of the previous claim. Scans end there, above the index entries of settled rows. */
     private long head;
 
-    // Both in events claimed.
+    // scanStartedAt and lastSliceAt are counts of claimed events, not times.
     private long scanStartedAt;
     private long lastSliceAt;
 
@@ -43,7 +43,10 @@ final class FairReader {
         this.queues = queues;
     }
 
-    /** The head is read last, so that its snapshot has all predecessors that lie below the scan. */
+    /**
+     * Reads a claim's pending events: the head of the shard, plus those that the backward scan has found. The head is
+     * read last, so that its snapshot includes every predecessor that the scan has not reached.
+     */
     Page<Row> events(Sql sql, Lock lock, BlockedAggregates blocked, int rows, long bytes) throws SQLException {
         Sql.Mapper<Row> mapper = new RowReader(sql.syntax(), lock.shard());
         advance(sql, lock, blocked);

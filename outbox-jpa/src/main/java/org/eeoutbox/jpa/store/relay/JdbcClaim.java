@@ -69,7 +69,8 @@ final class JdbcClaim implements Claim {
         List<Row> due = claims.reader().due(sql, shard, most, mostBytes, mapper);
         RunningCalls running = RunningCalls.find(sql, shard, limits.maxHold(), due);
         if (due.stream().anyMatch(running::holdsBack)) {
-            // Those events stay first in the index for as long as the call runs, and must not hide the others.
+            // Events that wait for a running call stay first in the index until it ends, and must not hide the other
+            // due events.
             due = claims.reader().dueExcept(sql, shard, running.heldBack(), most, mostBytes, mapper);
         }
         due.forEach(this::add);
@@ -84,7 +85,10 @@ final class JdbcClaim implements Claim {
         return full;
     }
 
-    /** Reads pending events. This is a statement after the lock's, since its snapshot must see what the shard's last holder has removed. */
+    /**
+     * Reads pending events. The query is separate from the statement that locks the shard, since its snapshot must
+     * reflect what the lock's previous holder has deleted.
+     */
     void readEvents(Sql sql, BlockedAggregates blocked, ClaimReader.Lock lock, Limits limits) throws SQLException {
         int most = limits.rows() - rows.size();
         long mostBytes = limits.bytes() - bytes;
@@ -125,7 +129,10 @@ final class JdbcClaim implements Claim {
         return more;
     }
 
-    /** Only rows that change no block: the others must be settled in order with the claim's failures. */
+    /**
+     * Settles acked events before the claim ends. Leaves out those that affect a blocked aggregate, which must be
+     * settled in order with the claim's failures.
+     */
     @Override
     public void settleAhead(Collection<Claimed> acked) {
         requireOpen();

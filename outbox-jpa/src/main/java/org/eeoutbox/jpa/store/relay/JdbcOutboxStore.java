@@ -140,7 +140,10 @@ public final class JdbcOutboxStore implements OutboxStore {
         });
     }
 
-    /** Without its shards' rows, a channel has no work that a poll or a claim could find. */
+    /**
+     * Registers channels again whose rows in outbox_shard have vanished. Without those rows, no poll or claim finds a
+     * channel's events.
+     */
     private void reopenIfRecreated() {
         if (!opened.isCheckDue()) {
             return;
@@ -162,7 +165,10 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
     }
 
-    /** Checks the channels that this relay does not serve. A failure must not prevent a start or a poll. */
+    /**
+     * Runs a check on the backlog of channels that this relay does not publish. A failure is only logged, since it must
+     * not prevent a start or a poll.
+     */
     private void inspect(Consumer<JdbcBacklog> check) {
         try {
             check.accept(new JdbcBacklog(connections.pool(), schema, shards));
@@ -171,7 +177,10 @@ public final class JdbcOutboxStore implements OutboxStore {
         }
     }
 
-    /** Parked copies have a warning of their own, since adding their channel to outbox.channels would not help. */
+    /**
+     * Warns of channels whose events no relay seems to publish. Parking channels have a separate warning, since adding
+     * them to outbox.channels would not help.
+     */
     private static void warnOfDeserted(Set<String> channels) {
         List<String> deserted = channels.stream()
                 .filter(name -> ParkingChannel.parse(name).isEmpty())
@@ -244,7 +253,8 @@ public final class JdbcOutboxStore implements OutboxStore {
         } catch (LateSettlement.ShardChanged e) {
             return settleLate(shard, outcome, true);
         } catch (OutboxStoreException e) {
-            // A claim whose settlement has failed comes here too, since the relay settles its events again.
+            // If the database has rejected a failure's text, settle without it. This also covers a claim's failed
+            // settlement, which the relay repeats through this method.
             SQLException refusal = SqlErrors.cause(e)
                     .filter(cause -> !outcome.failed().isEmpty() && RefusedFailures.mayExplain(cause, schema.dialect()))
                     .orElseThrow(() -> e);
@@ -270,7 +280,10 @@ public final class JdbcOutboxStore implements OutboxStore {
                 sql -> new LateSettlement(sql, schema.dialect(), shard).reserve(running, policy));
     }
 
-    /** Uses the thread's connection, since a worker that waited for a second one could exhaust a small pool. */
+    /**
+     * Reads the database's counters on the thread's own connection, since a worker that waited for a second one could
+     * exhaust a small pool.
+     */
     @Override
     public Optional<Counters> counters() {
         return transaction(
@@ -284,7 +297,10 @@ public final class JdbcOutboxStore implements OutboxStore {
         return result;
     }
 
-    /** Checks the schema first, so that a pool of one connection is enough. */
+    /**
+     * Begins a relay transaction. The schema is checked before the connection is borrowed, so that a pool of one
+     * connection is enough.
+     */
     private RelayTransaction begin(String what, Duration hold) {
         return new RelayTransaction(what, connections, schema.context(), hold, this::failed);
     }

@@ -52,12 +52,12 @@ final class LateSettlement {
     private final ShardId shard;
     private final Transitions transitions;
 
-    // The outcome's events as they are stored now.
+    // The current rows of the events that are being settled.
     private Map<UUID, Row> waiting = Map.of();
     private Map<UUID, Row> pending = Map.of();
     private Set<UUID> reserved = Set.of();
 
-    /** The predecessors of the outcome's events that are still unpublished. */
+    /** The unpublished predecessors of the events that are being settled. */
     private Set<UUID> unsettled = Set.of();
 
     LateSettlement(Sql sql, Dialect dialect, ShardId shard) {
@@ -68,8 +68,9 @@ final class LateSettlement {
     }
 
     /**
-     * Returns how many of the acked events were still there. Plain acks do not wait for the shard's lock. An operator can then
-     * repair an event between the check of its content and its removal, which the shard's version reveals.
+     * Settles the acks and nacks that are still valid, and returns how many of the acked events were found. Acks of
+     * pending events usually need no shard lock. An operator can then repair an event between the check of its content
+     * and its removal, which a change of the shard's version reveals.
      *
      * @throws ShardChanged if the lock turns out to be needed
      */
@@ -95,7 +96,10 @@ final class LateSettlement {
         return settled;
     }
 
-    /** Returns the events that are reserved now. A renewal changes only the event's own row, so it needs no shard lock. */
+    /**
+     * Reserves events whose calls are still running, so that no other node claims them, and returns the reserved ids.
+     * Renewing a reservation changes only the event's own row, so it needs no shard lock.
+     */
     Set<UUID> reserve(Collection<Failed> running, History.Policy policy) throws SQLException {
         dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);
         Outcome outcome = new Outcome(List.of(), running);
@@ -113,7 +117,7 @@ final class LateSettlement {
         List<Row> others = rows(
                 outcome,
                 row -> row.isWaiting() || !pending.containsKey(row.event().id()));
-        // Rows with a reason are looked up by id.
+        // Setting a reason makes EventTable.select look the rows up by id.
         waiting = read(
                 Source.DUE,
                 others.stream().map(row -> row.withReason(Waiting.RUNNING)).toList());
@@ -182,7 +186,10 @@ final class LateSettlement {
         return inOrder(new Outcome(published, failed));
     }
 
-    /** An event whose predecessor will be sent again, for instance after a repair, must follow it again. */
+    /**
+     * Drops the ack or nack of each event whose predecessor will be sent again, for instance after a repair. Such an
+     * event must be sent again too, to stay in order.
+     */
     private Outcome inOrder(Outcome outcome) {
         List<Row> rows = new ArrayList<>(rows(outcome, row -> true));
         rows.sort(Comparator.comparingLong(row -> row.event().position()));
@@ -202,8 +209,9 @@ final class LateSettlement {
     }
 
     /**
-     * Finds an event that the end of its claim has moved. It may have been reserved for a call. If it was sent from a long queue,
-     * it may have become the head of that queue, or have returned to outbox_event.
+     * Updates a claimed row whose event was moved when the claim ended. The event may have been reserved for a running
+     * call. If it was sent from a blocked aggregate's long queue, it may have become the head of that queue, or have
+     * returned to outbox_event.
      */
     private Row relocated(Claimed claimed) {
         Row then = (Row) claimed;
@@ -224,11 +232,15 @@ final class LateSettlement {
         if (now.isResuming() && isSameContent(then, now)) {
             return now;
         }
-        // Another relay may have tried it since. Then it blocks its aggregate, and an ack must unblock that.
+        // If another relay has tried the event since, the event now blocks its aggregate, and an ack must end that
+        // block.
         return now.isBehindBlock() ? then : then.withReason(Waiting.RESUMING);
     }
 
-    /** An ack counts if the content is unchanged, even if another relay's attempt has failed since. */
+    /**
+     * Whether a late ack still applies. It does if the event's content is unchanged, even if another relay's attempt
+     * has failed since.
+     */
     private boolean isAckCurrent(Claimed claimed) {
         Row then = (Row) claimed;
         if (!then.isWaiting()) {
@@ -249,7 +261,10 @@ final class LateSettlement {
         return now != null && isSameContent(then, now) && isUntouched(then, now);
     }
 
-    /** Every attempt and every replay gives an event a new due time. */
+    /**
+     * Whether a waiting event has been neither tried nor replayed since it was claimed. Either would give it a new due
+     * time.
+     */
     private static boolean isUntouched(Row then, Row now) {
         return then.attempts() == now.attempts()
                 && then.reason().equals(now.reason())

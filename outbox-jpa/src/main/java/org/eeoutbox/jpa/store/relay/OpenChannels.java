@@ -42,7 +42,10 @@ final class OpenChannels {
         return !channels.isEmpty() && (doubted || clock.getAsLong() - checkedAt >= PERIOD_NANOS);
     }
 
-    /** The channels without shards. If there are any, the next check is due at once. */
+    /**
+     * Returns this relay's channels that no longer have rows in outbox_shard. If there are any, the next check is due
+     * at once.
+     */
     Set<String> missing(Sql sql) throws SQLException {
         Set<String> missing = new TreeSet<>(channels);
         sql.strings("SELECT DISTINCT channel FROM outbox_shard").forEach(missing::remove);

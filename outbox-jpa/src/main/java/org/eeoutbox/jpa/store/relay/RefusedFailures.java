@@ -20,19 +20,28 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class RefusedFailures {
 
-    /** Bad data, a constraint, a trigger's signal, a missing privilege, and InnoDB's state for all else. */
+    /**
+     * The SQLStates with which a database may reject a text: bad data, a constraint, a trigger's signal, a missing
+     * privilege, and InnoDB's general error.
+     */
     private static final Pattern REFUSAL = Pattern.compile("(22|23|45|P0)...|42501|HY000");
 
     private RefusedFailures() {}
 
-    /** Whether the same settlement may succeed with other texts, and would fail again with these. */
+    /**
+     * Whether an SQL error may have been caused by the failures' texts, so that the settlement can only succeed without
+     * them.
+     */
     static boolean mayExplain(SQLException error, Dialect dialect) {
         return REFUSAL.matcher(String.valueOf(error.getSQLState())).matches()
                 && DatabaseErrors.classify(error) == DatabaseError.OTHER
                 && !dialect.isLockTimeout(error);
     }
 
-    /** Keeps each kind, since the relay's own ones have a meaning. The database's message may quote the text, and is left out too. */
+    /**
+     * Returns an outcome whose failures have a fixed message and no stack trace. The error kinds are kept, since the
+     * relay interprets some of them. The database's own message is left out, since it may quote the rejected text.
+     */
     static Outcome withoutTexts(Outcome outcome, SQLException refusal) {
         String error = "The database has refused the text of this failure, or of one settled with it (SQLState "
                 + refusal.getSQLState() + "). See the application's log.";

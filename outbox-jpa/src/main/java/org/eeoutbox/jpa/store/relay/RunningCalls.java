@@ -21,21 +21,27 @@ import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * Keeps a scheduled event, or a request to reprocess, from overtaking an earlier one of its aggregate whose call has outlasted
- * its claim. That one blocks nothing, and its reservation has replaced its due time, so another node would take the later one
- * at once.
+ * Keeps a scheduled event, or a request to reprocess, from overtaking an earlier one of its aggregate whose call has
+ * outlasted its claim. The running event does not block its aggregate, and its reservation has replaced its due time,
+ * so another node would otherwise deliver the later event at once.
  *
- * @param aggregates those whose scheduled events have to wait
+ * @param aggregates the aggregates whose scheduled events have to wait
  * @param requests the running requests, by id
  */
 record RunningCalls(Set<BlockedAggregates.Key> aggregates, Map<UUID, BlockedAggregates.Key> requests) {
 
-    /** Reservations end within twice the longest hold and ten seconds. The rest allows for nodes with other settings. */
+    /**
+     * Added to twice {@code maxHold} to limit the search for reserved events. Ten seconds would cover this node's
+     * reservations, and the rest allows for nodes with other settings.
+     */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
     private static final String IS_REQUEST = "format = " + ReprocessRequest.FORMAT;
 
-    /** Asks the database only if a claim's due rows include one that might have to wait. */
+    /**
+     * Finds a shard's running calls. Queries the database only if the due rows include a scheduled event or a request
+     * to reprocess.
+     */
     static RunningCalls find(Sql sql, ShardId shard, Duration maxHold, List<Row> due) throws SQLException {
         return new RunningCalls(
                 due.stream().anyMatch(Row::isDelayed) ? aggregates(sql, shard, maxHold, due) : Set.of(),
@@ -60,7 +66,10 @@ record RunningCalls(Set<BlockedAggregates.Key> aggregates, Map<UUID, BlockedAggr
         return running;
     }
 
-    /** Includes those whose reservation has ended, so that a request whose node died is retried first. */
+    /**
+     * Finds the running requests to reprocess. Includes expired reservations, so that a request whose node died is
+     * retried first.
+     */
     private static Map<UUID, BlockedAggregates.Key> requests(Sql sql, ShardId shard) throws SQLException {
         Map<UUID, BlockedAggregates.Key> running = new HashMap<>();
         sql.forEach(
@@ -85,7 +94,10 @@ record RunningCalls(Set<BlockedAggregates.Key> aggregates, Map<UUID, BlockedAggr
                 && !requests.containsKey(row.event().id());
     }
 
-    /** {@link #holdsBack} as a condition on outbox_waiting. There must be a running call. */
+    /**
+     * Returns the SQL condition for the rows of outbox_waiting that must wait for a running call. Requires at least one
+     * running call.
+     */
     Fragment heldBack() {
         List<Fragment> kinds = new ArrayList<>();
         if (!aggregates.isEmpty()) {

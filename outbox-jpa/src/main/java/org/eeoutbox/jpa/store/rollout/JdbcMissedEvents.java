@@ -22,11 +22,12 @@ import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node that lacks a consumer records the gap, since only it knows what it has delivered. It does so only for the consumers of nodes
- * that have started after it, so a release that removes a consumer reports nothing.
+ * Records the events that a new consumer misses during a rolling deployment. The node that lacks the consumer records
+ * the gap, since only that node knows what it has delivered. It considers only the consumers of nodes that started
+ * after it, so a release that removes a consumer reports nothing.
  *
  * @param history whether the application keeps published events
- * @param hasListedStores whether it has further stores, each with a history of its own
+ * @param hasListedStores whether the application has further stores, each with a history of its own
  * @param rejectsLate whether a consumer rejects an event that comes after a later one
  */
 public record JdbcMissedEvents(
@@ -35,7 +36,7 @@ public record JdbcMissedEvents(
 
     private static final int MAX_CHANNEL = 100;
 
-    /** Two nodes lock their rows in the same order. */
+    /** Sorts consumers, so that all nodes lock their rows in the same order. */
     private static final Comparator<Interest> ORDER = Comparator.comparing(Interest::consumer)
             .thenComparing(each -> each.events().channel())
             .thenComparing(each -> each.events().type());
@@ -76,7 +77,10 @@ public record JdbcMissedEvents(
                 .toList();
     }
 
-    /** A later release cannot make a command safe for the events that were delivered before it. */
+    /**
+     * Chooses how a consumer can get its missed events, considering its earlier deployments. A stored remedy without a
+     * command is kept, since a later release cannot make a catch-up safe for events that were delivered before it.
+     */
     private Remedy remedy(Interest missing, List<RolloutRow> rows, Instant start) {
         if (rows.stream()
                 .anyMatch(row -> missing.namesWithoutInbox().contains(row.consumer())
@@ -160,19 +164,26 @@ public record JdbcMissedEvents(
         return table.reported();
     }
 
-    /** Whether another node has stopped that had one of this node's consumers. */
+    /**
+     * Whether a row shows one of this node's consumers as stopped, which happens when another node with that consumer
+     * shuts down.
+     */
     private static boolean isWithdrawn(RolloutRow row, List<Interest> own) {
         return !row.isRunning() && own.stream().anyMatch(row::isOf);
     }
 
-    /** Whether a row's consumer should get the events that this node delivers. An old node that restarts during the release continues a gap. */
+    /**
+     * Whether a row's consumer should get the events that this node delivers. That is so if the consumer's node is
+     * newer, or if a gap is already open, as when an old node restarts during a rolling deployment.
+     */
     private static boolean isExpected(RolloutRow row, List<RolloutRow> rows, List<Interest> own, Instant started) {
         return row.isRunning() && (row.startedAt().isAfter(started) || row.hasGap()) && sharesEvents(row, rows, own);
     }
 
     /**
-     * Another application may read a broker's channel of the same name in its own consumer group. So a row of such a channel counts only if its
-     * node also has one of this node's consumers there. A node's rows have the same start.
+     * Whether a row's consumer reads the same events as this node. Another application may read a broker's channel of
+     * the same name in its own consumer group. So a row of such a channel counts only if its node, identified by its
+     * start time, also has one of this node's consumers there.
      */
     private static boolean sharesEvents(RolloutRow row, List<RolloutRow> rows, List<Interest> own) {
         String channel = row.events().channel();
@@ -188,7 +199,10 @@ public record JdbcMissedEvents(
                 .anyMatch(other -> here.stream().anyMatch(other::mayBeSameConsumer));
     }
 
-    /** When this node has last delivered one of a row's events without calling that row's consumer. */
+    /**
+     * Returns the {@link System#nanoTime} at which this node last delivered an event that the row's consumer has
+     * missed.
+     */
     private static Optional<Long> lastMissed(RolloutRow row, List<Interest> own, Map<Events, Long> delivered) {
         return delivered.entrySet().stream()
                 .filter(last -> row.events().include(last.getKey()))
@@ -200,7 +214,10 @@ public record JdbcMissedEvents(
                 .max(Comparator.naturalOrder());
     }
 
-    /** A consumer that has got the events here, and would not on the newer node. The row's consumer may be its new name. */
+    /**
+     * Returns a consumer of the same events that this node has and the newer node lacks, or null. The added consumer
+     * may be that consumer under a new name.
+     */
     private static @Nullable String replacedBy(RolloutRow added, List<RolloutRow> rows, List<Interest> own) {
         List<RolloutRow> kept = rows.stream()
                 .filter(row -> overlap(row.events(), added.events())

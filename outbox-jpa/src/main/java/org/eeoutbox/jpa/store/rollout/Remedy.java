@@ -3,8 +3,8 @@ package org.eeoutbox.jpa.store.rollout;
 import java.util.stream.Stream;
 
 /**
- * How a consumer can get the events that it has missed. The names are stored in outbox_rollout. Those with a command differ from release 8's,
- * which would print a replay to all consumers for them.
+ * How a consumer can get the events that it has missed. The names are stored in outbox_rollout. The constants with a
+ * command avoid release 8's names, for which that release would advise a replay to all consumers.
  */
 enum Remedy {
     CATCH_UP(
@@ -19,13 +19,16 @@ enum Remedy {
     REPROCESS(
             false,
             "It has run without @Idempotent or with a @Fallback, so the inbox does not show which. Find the events that have had no effect, and run 'outboxctl reprocess' for each."),
-    /** It has run under its class's name until it became idempotent. */
+    /**
+     * The consumer ran under its class's name before it became {@code @Idempotent}, so the inbox lacks its earlier
+     * events.
+     */
     GAINED_INBOX(false, REPROCESS.advice),
     BROKER(
             false,
             "They came from a broker, so outboxctl cannot deliver them. Reading them from the broker again reaches all of the channel's consumers."),
     NO_HISTORY(false, "The application keeps no history, so they cannot be delivered again."),
-    /** A newer release has stored it. */
+    /** A remedy that a newer release has stored, and this release does not know. */
     UNKNOWN(false, "The log of a node that has the consumer says what to do.");
 
     final boolean hasCommand;
@@ -36,7 +39,7 @@ enum Remedy {
         this.advice = advice;
     }
 
-    /** Also reads the names that release 8 has stored. */
+    /** Parses the stored name of a remedy, including the names that release 8 used. */
     static Remedy named(String name) {
         return switch (name) {
             case "REPLAY" -> CATCH_UP;

@@ -25,10 +25,13 @@ record RolloutRow(
         @Nullable String replaces,
         Instant readAt) {
 
-    /** How long a gap is reported, which is the default retention of the history. */
+    /** How long missed events are reported. Equals the default retention of the history. */
     static final Duration REPORTED = Duration.ofDays(1);
 
-    /** An event enters the history after its delivery, and a node that is killed does not record its last deliveries. */
+    /**
+     * Extends the period of the suggested catch-up command. An event enters the history only after its delivery, and a
+     * node that is killed does not record its last deliveries.
+     */
     private static final Duration MARGIN = Duration.ofMinutes(15);
 
     boolean isRunning() {
@@ -39,17 +42,26 @@ record RolloutRow(
         return missedUntil != null && missedUntil.isAfter(readAt.minus(REPORTED));
     }
 
-    /** Nothing is missed on nodes that have the consumer without {@code @Idempotent}, under its class's name. */
+    /**
+     * Whether operators are shown that this consumer has missed events. Nothing is missed on nodes that have the same
+     * consumer without {@code @Idempotent}, under its class's name.
+     */
     boolean isReported() {
         return isRunning() && hasGap() && !(remedy == Remedy.GAINED_INBOX && replaces != null);
     }
 
-    /** Whether its consumer has another node's consumer's name, or may be that one with {@code @Idempotent} added. */
+    /**
+     * Whether this row's consumer has the same name as {@code other}, or may be {@code other} with {@code @Idempotent}
+     * added.
+     */
     boolean mayBeSameConsumer(MissedEvents.Interest other) {
         return consumer.equals(other.consumer()) || (remedy == Remedy.GAINED_INBOX && !other.ignoresDuplicates());
     }
 
-    /** Whether a node that starts at this time continues the row's period, instead of beginning a new one. */
+    /**
+     * Whether a node that starts at the given time continues this row's period of possibly missed events, instead of
+     * beginning a new one.
+     */
     boolean isContinuedAt(Instant start) {
         return !(missedUntil == null ? expectedFrom : missedUntil).isBefore(start.minus(REPORTED));
     }

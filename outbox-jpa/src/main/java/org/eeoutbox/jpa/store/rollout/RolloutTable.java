@@ -19,13 +19,16 @@ import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
 
-/** The statements on outbox_rollout. */
+/** Reads and writes outbox_rollout, which records the events that new consumers miss during a rolling deployment. */
 public record RolloutTable(Sql sql) {
     static final int SCHEMA_VERSION = 8;
 
     private static final String KEY = " WHERE channel = ? AND consumer = ? AND type = ?";
 
-    /** The open gaps, for an operator's transaction. */
+    /**
+     * Returns the periods in which running consumers have missed events. Empty if the table is missing or the operator
+     * may not read it.
+     */
     public List<ConsumerGap> gaps() throws SQLException {
         return ifUsable(any -> reported(), List.of());
     }
@@ -37,7 +40,10 @@ public record RolloutTable(Sql sql) {
                 .toList();
     }
 
-    /** The types that a consumer takes. Empty if it takes any, or if this store does not record that. */
+    /**
+     * Returns the event types that a consumer accepts. Empty if it accepts all types, or if this store does not record
+     * them.
+     */
     public List<String> types(String channel, String consumer) throws SQLException {
         List<String> types = newest(channel, consumer).stream()
                 .map(row -> row.events().type())
@@ -45,13 +51,13 @@ public record RolloutTable(Sql sql) {
         return types.contains(MissedEvents.ANY_TYPE) ? List.of() : types;
     }
 
-    /** Whether a consumer is known to have run without storing a key for each event. */
+    /** Whether a consumer is known to have processed events without storing their inbox keys. */
     public boolean hasEffectsWithoutKeys(String channel, String consumer) throws SQLException {
         return newest(channel, consumer).stream()
                 .anyMatch(row -> row.remedy() == Remedy.REPROCESS || row.remedy() == Remedy.GAINED_INBOX);
     }
 
-    /** A consumer's rows, without those of the types that it has stopped taking. */
+    /** Returns a consumer's rows, except those of event types that it no longer accepts. */
     private List<RolloutRow> newest(String channel, String consumer) throws SQLException {
         List<RolloutRow> rows = ifUsable(any -> select("channel = ? AND consumer = ?", channel, consumer), List.of());
         return rows.stream()
@@ -60,12 +66,15 @@ public record RolloutTable(Sql sql) {
                 .toList();
     }
 
-    /** Closes the gaps that a replay has covered completely, and returns their number. */
+    /** Clears the reports of missed events that a replay has covered completely, and returns their number. */
     public int replayed(EventCriteria criteria, Instant start) throws SQLException {
         return close(criteria, start, Fragment.of("remedy <> ?", Remedy.BROKER.name()));
     }
 
-    /** Closes the gaps of one consumer that its catch-up has covered completely, and returns their number. */
+    /**
+     * Clears one consumer's reports of missed events that its catch-up has covered completely, and returns their
+     * number.
+     */
     public int caughtUp(EventCriteria criteria, Instant start, String consumer) throws SQLException {
         return close(criteria, start, Fragment.of("remedy <> ? AND consumer = ?", Remedy.BROKER.name(), consumer));
     }
@@ -95,7 +104,10 @@ public record RolloutTable(Sql sql) {
         return ifUsable(any -> sql.update(close), 0);
     }
 
-    /** The tables may be too old, or the roles may not have been renewed since their migration. */
+    /**
+     * Runs work on outbox_rollout. Returns {@code otherwise} if the schema is too old, or the role has not been granted
+     * access since the migration.
+     */
     private <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
         if (!Migrations.has(sql, SCHEMA_VERSION)) {
             return otherwise;
@@ -126,7 +138,10 @@ public record RolloutTable(Sql sql) {
         }
     }
 
-    /** A consumer that returns after a long time is expected to get events from its new start on. */
+    /**
+     * Clears old periods of missed events, so that a consumer that returns after a long time is expected to get events
+     * only from its new start on.
+     */
     void forgetOldGaps(Instant started) throws SQLException {
         sql.update(
                 "UPDATE outbox_rollout SET expected_from = started_at, missed_until = NULL, replaces = NULL"

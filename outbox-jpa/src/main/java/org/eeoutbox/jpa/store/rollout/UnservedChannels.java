@@ -37,10 +37,10 @@ public final class UnservedChannels {
             "The channel '%s' of the store '%s' has %s due for up to %s, and no relay seems to have that channel. If it was renamed,"
                     + " keep the old name in outbox.channels, with its connector or its consumers, until it is drained. Otherwise start its application.");
 
-    /** As for {@code outboxctl doctor}. */
+    /** How long an event may be due before its channel is reported. {@code outboxctl doctor} uses the same limit. */
     private static final Duration OVERDUE = Duration.ofMinutes(1);
 
-    /** Two readings of one event's due time differ by the time that their statements take. */
+    /** How much two readings of the same event's due time may differ, since their statements take time. */
     private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     private final String store;
@@ -57,7 +57,10 @@ public final class UnservedChannels {
         this.backlog = backlog;
     }
 
-    /** See {@link org.eeoutbox.internal.tenant.Store#checkUnserved}. */
+    /**
+     * Records this relay's channels, and counts the due events of channels that no relay has. Implements {@link
+     * org.eeoutbox.internal.tenant.Store#checkUnserved}.
+     */
     public long check(Set<String> served, Duration validity) {
         try {
             Map<String, Boolean> valid = renew(served, validity);
@@ -98,7 +101,10 @@ public final class UnservedChannels {
         return events;
     }
 
-    /** Returns for each channel with a row whether that was valid; nothing if the tables or the roles are too old. */
+    /**
+     * Renews this relay's rows in outbox_served, and returns for each channel there whether its row was still valid.
+     * Empty if the table is missing or access is denied.
+     */
     private Map<String, Boolean> renew(Set<String> served, Duration validity) throws SQLException {
         try {
             return runner.commit(

@@ -27,7 +27,10 @@ import org.eeoutbox.spi.ShardId;
  */
 public final class BlockedQueues {
 
-    /** What one transaction may return to outbox_event, for all aggregates of the shard together. */
+    /**
+     * The maximum number of rows that one transaction returns to outbox_event, for all aggregates of the shard
+     * together.
+     */
     private static final int MAX_ROWS = 1_000;
 
     private static final long MAX_BYTES = 8L << 20;
@@ -46,7 +49,10 @@ public final class BlockedQueues {
         this.shard = shard;
     }
 
-    /** The events that directly follow a resuming one, in order, up to the one that reaches the byte limit. */
+    /**
+     * Reads the events that wait behind the head of an aggregate's queue, in order, until the row or byte limit is
+     * reached.
+     */
     public List<Row> successors(Row head, int rows, long bytes) throws SQLException {
         long from = head.event().position();
         long to = from;
@@ -74,7 +80,8 @@ public final class BlockedQueues {
             return Unblocked.NONE;
         }
         boolean all = queue.size() <= rowsLeft;
-        // Rows that were only read count too, or many long queues would add up.
+        // Rows that are read but not moved also count towards the limit, or many long queues would make the transaction
+        // slow.
         rowsLeft = Math.max(0, rowsLeft - queue.size());
         bytesLeft -= queue.stream().mapToLong(Entry::bytes).sum();
         if (all && bytesLeft >= 0) {
@@ -92,7 +99,10 @@ public final class BlockedQueues {
         return new Unblocked(queue.size(), all);
     }
 
-    /** The events keep their positions, so they come before whatever was captured since. */
+    /**
+     * Moves events from outbox_waiting back to outbox_event. They keep their positions, so they precede the events that
+     * were captured since.
+     */
     private void returnToPending(Fragment range) throws SQLException {
         String insert = "INSERT INTO outbox_event (" + EventColumns.ALL + ") SELECT " + EventColumns.ALL;
         sql.update(Fragment.of(insert + " FROM outbox_waiting").where(range));

@@ -20,24 +20,33 @@ final class BlockedTable {
     private final ShardId shard;
     private boolean announced;
 
-    /** For one transaction that holds the shard's lock. */
+    /** Creates an instance for one transaction, which must hold the shard's lock. */
     BlockedTable(Sql sql, ShardId shard) {
         this.sql = sql;
         this.shard = shard;
     }
 
-    /** Since the claim ended, another relay may have blocked the aggregate at an earlier event. */
+    /**
+     * Whether a different event blocks this row's aggregate. Another relay may have failed an earlier event since the
+     * claim ended.
+     */
     boolean isHeldByAnother(Row row) throws SQLException {
         return exists(
                 rowOf(row.aggregate(), true).and("event_id <> ?", row.event().id()));
     }
 
-    /** If so, this event was published before, and a database crash has undone its settlement. */
+    /**
+     * Whether a later event of the row's aggregate has been skipped. If so, this event was already published, and a
+     * database crash has undone its settlement.
+     */
     boolean hasSkippedLater(Row row) throws SQLException {
         return exists(rowOf(row.aggregate(), false).and("sequence > ?", sequence(row)));
     }
 
-    /** Records a failed event as holding its aggregate, or as skipped. A repeated failure changes nothing. */
+    /**
+     * Records a failed event as blocking its aggregate if {@code held} is true, and otherwise as skipped. A repeated
+     * failure changes nothing.
+     */
     void block(Row row, boolean held) throws SQLException {
         BlockedAggregates.Key key = row.aggregate();
         UUID id = row.event().id();
@@ -73,14 +82,17 @@ final class BlockedTable {
                         .where(rowOf(key)));
     }
 
-    /** The row stays until the next event has told its consumers which sequence came before. */
+    /**
+     * Marks the event that blocks an aggregate as skipped. The row in outbox_blocked stays until the next event has
+     * been published with the corrected previous sequence.
+     */
     void markSkipped(BlockedAggregates.Key key) throws SQLException {
         String update =
                 "UPDATE outbox_blocked SET held = " + sql.syntax().literal(false) + ", since = CURRENT_TIMESTAMP";
         change(Fragment.of(update).where(rowOf(key)));
     }
 
-    /** Returns whether this event was blocking its aggregate. */
+    /** Unblocks the aggregate if this event was blocking it, and returns whether it was. */
     boolean unblock(Row row) throws SQLException {
         return change(DELETE.where(rowOf(row.aggregate()))
                 .and("event_id = ?", row.event().id()));
@@ -118,7 +130,10 @@ final class BlockedTable {
         return changed;
     }
 
-    /** The version is random: after a crash or failover, a counter would repeat a value that a relay has cached. */
+    /**
+     * Changes the shard's version, once per transaction, so that relays reload its blocked aggregates. The version is
+     * random, because after a crash or failover a counter would repeat a value that a relay has cached.
+     */
     void announce() throws SQLException {
         if (!announced) {
             announced = true;
@@ -127,7 +142,7 @@ final class BlockedTable {
         }
     }
 
-    /** Needs no lock. */
+    /** Reads the shard's version, which changes with its blocked aggregates. Does not need the shard's lock. */
     long version() throws SQLException {
         String query = "SELECT blocked FROM outbox_shard WHERE channel = ? AND shard = ?";
         return sql.first(row -> row.getLong(1), query, shard.channel(), shard.shard())

@@ -31,7 +31,9 @@ public final class DiagnosisColumns {
         this.sql = sql;
     }
 
-    /** The columns that the tables have. Costs one statement, so ask only when something has failed. */
+    /**
+     * Returns the diagnosis columns that this schema version has. Costs one statement, so call it only after a failure.
+     */
     public List<String> existing() throws SQLException {
         if (existing == null) {
             int version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
@@ -54,7 +56,10 @@ public final class DiagnosisColumns {
                         .toList());
     }
 
-    /** The values for the existing columns. */
+    /**
+     * Returns a failure's stack trace and consumer, as far as the tables have {@linkplain #existing() columns} for
+     * them.
+     */
     List<@Nullable String> values(Diagnosis diagnosis) throws SQLException {
         return Arrays.asList(storable(diagnosis.stackTrace(), MAX_LENGTH), storable(diagnosis.consumer(), MAX_CONSUMER))
                 .subList(0, existing().size());
@@ -64,7 +69,10 @@ public final class DiagnosisColumns {
         return text == null ? null : Texts.storable(sql, text, length);
     }
 
-    /** A row that is reserved for a call still has the trace of its last failure, but not that error. */
+    /**
+     * Reads the stack trace of an event's last failure. Empty while the event is reserved for a running call, since the
+     * reservation has replaced the error that the trace belongs to.
+     */
     public Optional<String> stackTrace(UUID id) throws SQLException {
         String select = "SELECT " + STACK_TRACE + " FROM ";
         String where = " WHERE id = ? AND " + STACK_TRACE + " IS NOT NULL AND error_kind <> '" + Failed.RUNNING + "'";

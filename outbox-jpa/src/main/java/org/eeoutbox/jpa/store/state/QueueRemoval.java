@@ -29,11 +29,12 @@ import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes events from any place in their aggregates' queues, and closes the gaps. For one transaction that holds the shard's lock.
+ * Deletes events from any place in their aggregates' queues, and closes the gaps. For one transaction that holds the
+ * shard's lock.
  *
- * <p>A stored successor gets the deleted event's predecessor. An event that is fired later gets it from a skip marker in
- * outbox_blocked. That is only possible at the head of a queue: a relay takes an event below a marker for one that has been
- * published, and would not block its aggregate if it failed.
+ * <p>A stored successor is linked to the deleted event's predecessor. An event that is fired later gets that link from
+ * a skip marker in outbox_blocked. A marker is only possible at the head of a queue: a relay assumes that events before
+ * a marker have been published, and would not block their aggregate if they failed.
  *
  * <p>outbox_event has no index by aggregate, so each query here covers all aggregates of the transaction.
  */
@@ -45,17 +46,20 @@ public final class QueueRemoval {
     private static final String PREVIOUS = "COALESCE(e.previous_sequence, e.sequence - 1)";
 
     /**
-     * What a removal has done.
+     * The result of deleting events from their queues.
      *
-     * @param deleted lacks the events that a late ack has published meanwhile
-     * @param gaps the aggregates that have lost their newest event and keep an earlier one
+     * @param deleted the ids of the deleted events, without those that a late ack has published meanwhile
+     * @param gaps the number of aggregates that have lost their newest event and still have an earlier one
      */
     public record Result(Set<UUID> deleted, int gaps) {}
 
     /** An event's place in its queue. */
     private record Link(String table, UUID id, BlockedAggregates.Key key, long sequence, long previous) {}
 
-    /** The sequences that are left in a queue, and whether any of their events will stay. */
+    /**
+     * The first and last sequence that remain in an aggregate's queue, and whether any of those events will survive the
+     * whole operation.
+     */
     private record Rest(long first, long last, boolean stays) {
 
         static final Rest EMPTY = new Rest(Long.MAX_VALUE, 0, false);
@@ -83,12 +87,13 @@ public final class QueueRemoval {
     }
 
     /**
-     * Deletes some events. Call it once.
+     * Deletes the given events and relinks their successors. May be called only once per instance.
      *
-     * @param selection the condition on {@code e} for these and for all that other transactions of the operation delete
+     * @param selection an SQL condition on the alias {@code e} that matches all events which the operation deletes, in
+     *     this transaction or in others
      */
     public Result remove(List<EventInfo> events, Fragment selection) throws SQLException {
-        // An incident outdates the statistics, and rows must still be found by their indexes.
+        // A sudden backlog outdates the planner's statistics, and rows must still be found by their indexes.
         dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);
         List<Link> links =
                 links(Fragment.in("e.id", events.stream().map(EventInfo::id).toList()));
@@ -106,7 +111,8 @@ public final class QueueRemoval {
         Map<BlockedAggregates.Key, Block> blocks =
                 BlockedAggregates.UNREAD.among(sql, shard, links.stream().map(Link::key));
         links.forEach(link -> noteRemoved(link, blocks.get(link.key())));
-        // Read first, so that a successor which commits in between is relinked, and at worst counted as a gap.
+        // The remaining events are read before relinking, so that a successor which commits in between is relinked, and
+        // at worst counted as a gap.
         Map<BlockedAggregates.Key, Rest> rests = rests(selection);
         Set<BlockedAggregates.Key> closed = new HashSet<>();
         int gaps = 0;
@@ -122,7 +128,7 @@ public final class QueueRemoval {
                 gaps++;
             }
         }
-        // A marker covers the event that directly follows it, which spares most rows a rewrite.
+        // A skip marker supplies the predecessor of the event that directly follows it, so most rows need no rewrite.
         removed.keySet().removeAll(closed);
         if (!removed.isEmpty()) {
             relinkSuccessors();
@@ -143,7 +149,10 @@ public final class QueueRemoval {
         queue.put(link.sequence(), new Link(link.table(), link.id(), link.key(), link.sequence(), previous));
     }
 
-    /** Records the events that were deleted from the head of a queue as skipped, and ends a block by one of them. Returns whether it has. */
+    /**
+     * Records the events that were deleted from the head of a queue as skipped, and unblocks the aggregate if one of
+     * them blocked it. Returns whether a skip marker was written.
+     */
     private boolean skipHead(NavigableMap<Long, Link> head, @Nullable Block block) throws SQLException {
         if (head.isEmpty()) {
             return false;
@@ -178,7 +187,7 @@ public final class QueueRemoval {
             sql.update("UPDATE " + event.table() + " SET previous_sequence = ? WHERE id = ?", previous, event.id());
             return;
         }
-        // Operators may not update outbox_event, so the row makes a round trip.
+        // The operator's role may not update outbox_event, so the row is moved to outbox_waiting and back.
         String all = EventColumns.ALL;
         String changed =
                 EventColumns.select(column -> column.equals("previous_sequence") ? Long.toString(previous) : column);

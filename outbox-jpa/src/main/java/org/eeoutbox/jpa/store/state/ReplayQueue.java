@@ -14,14 +14,20 @@ public final class ReplayQueue {
 
     private ReplayQueue() {}
 
-    /** Call it after the event's own time has been set, so that no successor is due earlier. */
+    /**
+     * Delays the aggregate's later replayed events until the running event's reservation ends. Must follow the update
+     * of that event's due time, so that no successor is due before it.
+     */
     static void postponeSuccessors(Sql sql, Row running, long millis) throws SQLException {
         if (isOrderedReplay(running)) {
             sql.update(update(running, "GREATEST(available_at, " + sql.syntax().later() + ")", millis));
         }
     }
 
-    /** A successor that has failed itself keeps its time. */
+    /**
+     * Makes the aggregate's later replayed events due again after a call has ended. An event that has itself failed
+     * keeps its retry time.
+     */
     public static void resumeSuccessors(Sql sql, Row settled) throws SQLException {
         if (isOrderedReplay(settled)) {
             sql.update(update(settled, "LEAST(available_at, CURRENT_TIMESTAMP)").and("attempts = 0"));

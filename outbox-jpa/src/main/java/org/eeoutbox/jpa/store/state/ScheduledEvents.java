@@ -41,18 +41,27 @@ public final class ScheduledEvents {
 
     private static final String DUE = "shard = " + SHARD + " AND available_at <= CURRENT_TIMESTAMP";
 
-    /** A poll releases one batch each for so many channels, and leaves the others to their claims. */
+    /**
+     * The maximum number of channels for which a poll releases a batch of scheduled events. Claims release those of the
+     * other channels.
+     */
     private static final int CHANNELS_PER_POLL = 10;
 
-    /** Enough to fill the next claims of all shards, at the default settings. */
+    /**
+     * The maximum number of batches that are released before a claim. At the default settings, they fill the next
+     * claims of all shards.
+     */
     private static final int BATCHES_PER_CLAIM = 4;
 
     private static final String ACTIVE_CHANNEL = "outbox_channel WHERE channel = ? AND paused_since IS NULL";
 
-    /** The channels that have more due events than were released, and whether a claim has run short of them since. */
+    /**
+     * The channels that still have due events to release. The value is true if the channel's next claim should release
+     * some.
+     */
     private final Map<String, Boolean> behind = new ConcurrentHashMap<>();
 
-    /** Those of the channels that have events to release. */
+    /** Returns the given channels that have due scheduled events and are not paused. */
     public static List<String> dueChannels(Sql sql, RelayDialect dialect, Collection<String> channels)
             throws SQLException {
         return sql.strings(Fragment.of("SELECT c.channel FROM outbox_channel c")
@@ -62,11 +71,11 @@ public final class ScheduledEvents {
     }
 
     /**
-     * Does a poll's share of the work, in transactions on a connection that is in none. Returns the channels that it has left
-     * to their claims altogether.
+     * Releases one batch of scheduled events for each of a few channels, during a poll. Returns the remaining channels,
+     * whose events are left for claims to release. The connection must not be in a transaction.
      */
     public List<String> releaseFirst(Sql sql, RelayDialect dialect, List<String> due) throws SQLException {
-        // A channel that stays due must not keep the others from their turn.
+        // The channels are shuffled, so that one which always has due events cannot starve the others.
         List<String> channels = new ArrayList<>(due);
         Collections.shuffle(channels);
         int own = Math.min(channels.size(), CHANNELS_PER_POLL);
@@ -94,13 +103,17 @@ public final class ScheduledEvents {
         return behind.containsKey(channel);
     }
 
-    /** A claim had room for more due events, so the channel's next one releases some. */
+    /**
+     * Records that a claim had room for more due events, so that the channel's next claim releases scheduled events
+     * first.
+     */
     public void runShort(String channel) {
         behind.replace(channel, true);
     }
 
     /**
-     * Releases a few batches before a claim. Waits for a concurrent release, since the claims would otherwise spin.
+     * Releases a few batches of scheduled events before a claim, if the channel needs them. Waits for a concurrent
+     * release, since the claims would otherwise spin.
      *
      * @param transaction runs and commits one batch
      */
@@ -121,8 +134,8 @@ public final class ScheduledEvents {
     }
 
     /**
-     * Releases a channel's first due events, except those that an open transaction is cancelling. Returns their number, which
-     * is 0 while another transaction is at it.
+     * Releases a channel's first due events, except those that an open transaction is cancelling. Returns their number,
+     * which is 0 while another transaction is releasing the channel's events.
      */
     public static int releaseBatch(Sql sql, RelayDialect dialect, String channel) throws SQLException {
         dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);

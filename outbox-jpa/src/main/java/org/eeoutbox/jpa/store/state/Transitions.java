@@ -47,7 +47,10 @@ public final class Transitions {
     private static final String ALL = EventColumns.ALL;
     private static final String INTO_WAITING = intoWaiting("");
 
-    /** A request that is done needs no protection from earlier releases, whose archives could not read its format. */
+    /**
+     * The select list that moves a parking channel's row to the history in the ordinary format. A finished request to
+     * reprocess need not be hidden from earlier releases, whose archives could not read its special format.
+     */
     private static final String OF_FINISHED_COPY =
             EventColumns.select(column -> column.equals("format") ? Integer.toString(EventTable.FORMAT) : column);
 
@@ -55,7 +58,7 @@ public final class Transitions {
     private static final int MAX_KIND = 100;
 
     /**
-     * The events that waited behind a block.
+     * The number of events that were waiting when their aggregate was unblocked.
      *
      * @param exact whether all were counted; a long queue is not read to its end
      */
@@ -63,7 +66,7 @@ public final class Transitions {
 
         public static final Unblocked NONE = new Unblocked(0, true);
 
-        /** The number, for a message. */
+        /** Formats the count for a message, with "at least" if it is not exact. */
         public String describe() {
             return (exact ? "" : "at least ") + count;
         }
@@ -76,7 +79,10 @@ public final class Transitions {
     private final BlockedQueues queues;
     private final DiagnosisColumns diagnoses;
 
-    /** They resume at the end of a settlement, when their acked and failed events have left the queue. */
+    /**
+     * The aggregates that this settlement has unblocked. They resume at its end, when their acked and failed events
+     * have left the queue.
+     */
     private final Set<BlockedAggregates.Key> unblocked = new LinkedHashSet<>();
 
     public Transitions(Sql sql, Dialect dialect, ShardId shard) {
@@ -88,7 +94,11 @@ public final class Transitions {
         this.diagnoses = new DiagnosisColumns(sql);
     }
 
-    /** {@code diagnosis} is the result of {@link #diagnosisColumns}, or empty. */
+    /**
+     * Returns the beginning of an INSERT into outbox_waiting, up to its SELECT keyword.
+     *
+     * @param diagnosis the result of {@link #diagnosisColumns}, or empty
+     */
     private static String intoWaiting(String diagnosis) {
         return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + diagnosis
                 + ") SELECT ";
@@ -151,7 +161,8 @@ public final class Transitions {
         int found = 0;
         for (Claimed claimed : acked) {
             Row row = (Row) claimed;
-            // The direct successor may have been acked late, by a relay that knew nothing of the skip.
+            // Any later event removes the skip marker, since the direct successor may have been acked late by a relay
+            // that did not know of the skip.
             if (row.followsSkip() && pastSkip.add(row.aggregate())) {
                 blocked.forgetSkippedBefore(row);
             }
@@ -188,7 +199,8 @@ public final class Transitions {
             boolean held = failed.retryAfter().isPresent() || failed.hold();
             blocked.block(row, held);
             if (!held) {
-                // Its successors are published now. If a crash undid the skip, the event would follow them.
+                // The skipped event's successors are published now. If a crash undid the skip, the event would be
+                // published after them.
                 dialect.makeDurable(sql);
                 unblocked.add(row.aggregate());
             }
@@ -202,7 +214,8 @@ public final class Transitions {
                 row.attempts() + (failed.counts() ? 1 : 0),
                 Texts.storable(sql, failed.kind(), MAX_KIND),
                 Texts.storable(sql, failed.error(), MAX_ERROR)));
-        // A reservation is part of a call that may succeed, and must not cost it another statement.
+        // Reserving a running event stores no diagnosis, which would cost an extra statement for a call that may
+        // succeed.
         String diagnosis = running ? "" : diagnosisColumns();
         if (!running) {
             failure.addAll(diagnoses.values(row.diagnosis()));
@@ -229,12 +242,15 @@ public final class Transitions {
         return move(PENDING, id, Fragment.of(insert, failure.toArray()), "");
     }
 
-    /** What to append to a list of columns that ends with the error. */
+    /** Returns the names of the diagnosis columns that the tables have, each preceded by a comma. */
     private String diagnosisColumns() throws SQLException {
         return diagnoses.each(", %s");
     }
 
-    /** A replayed copy of the event may be in quarantine already. */
+    /**
+     * Moves an event to outbox_quarantine, and returns whether it was found. If a replayed copy is already there, the
+     * event is only deleted.
+     */
     private boolean quarantine(String from, UUID id, Fragment values, String diagnosis) throws SQLException {
         String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + diagnosis
                 + ", quarantined_at) SELECT ";
@@ -244,7 +260,8 @@ public final class Transitions {
     /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
     private boolean move(String from, UUID id, Fragment insert, String and) throws SQLException {
         if (!from.equals(PENDING)) {
-            // An erasure redacts errors without the shard's lock, and a stale copy would undo that.
+            // The row is locked first: an erasure redacts errors without the shard's lock, and copying a stale row
+            // would undo that.
             sql.exists(dialect.selectForUpdate(from + " WHERE id = ?"), id);
         }
         int copied = sql.update(insert.append(" FROM " + from + " e WHERE id = ?" + and, id));
@@ -252,7 +269,7 @@ public final class Transitions {
     }
 
     /**
-     * Takes a pending event from the relays as if it had failed, provided that it is the first of its aggregate.
+     * Moves a pending event out of outbox_event as if it had failed, provided that it is the first of its aggregate.
      *
      * @param retryAfter when to retry it; empty to quarantine it
      */
@@ -268,7 +285,10 @@ public final class Transitions {
         }
     }
 
-    /** Uses the claim's index, since an index by aggregate would slow down every event. */
+    /**
+     * Whether the aggregate has an earlier pending, ordered event. Scans the shard through the claim's index, since an
+     * index by aggregate would slow down every event.
+     */
     private boolean hasPredecessor(BlockedAggregates.Key key, OutboxEvent event) throws SQLException {
         String query = "SELECT 1 FROM outbox_event WHERE channel = ? AND shard = ? AND position < ?" + " AND "
                 + AggregateClause.TYPE_AND_ID + " AND sequence IS NOT NULL" + dialect.limit(1);
@@ -289,7 +309,7 @@ public final class Transitions {
         return sql.update(update, id) > 0;
     }
 
-    /** Makes a waiting event due with all its attempts, as {@link #requeue} does for a quarantined one. */
+    /** Resets a waiting event's attempts and makes it due, as {@link #requeue} does for a quarantined event. */
     public void restartAttempts(UUID id) throws SQLException {
         sql.update("UPDATE outbox_waiting SET attempts = 0 WHERE id = ?", id);
         makeDue(id);

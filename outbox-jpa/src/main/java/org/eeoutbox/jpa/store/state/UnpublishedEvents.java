@@ -48,7 +48,7 @@ public final class UnpublishedEvents {
         dialect.prepareSettlement(sql, SqlRunner.IDLE_TIMEOUT);
         Map<String, Integer> rows = new HashMap<>();
         List<UUID> head = ids("SELECT event_id FROM outbox_blocked", "");
-        // A block does not stop its own event from being retried.
+        // The blocking event is deleted first, since it is retried even while its aggregate is blocked.
         rows.put("outbox_waiting", delete("outbox_waiting", head));
         rows.put("outbox_blocked", head.isEmpty() || head.contains(NO_EVENT) ? 0 : 1);
         boolean more = false;
@@ -61,7 +61,8 @@ public final class UnpublishedEvents {
             blocked.remove(key);
         } else if (!head.contains(NO_EVENT)
                 && (!head.isEmpty() || blocked.find(key).isEmpty())) {
-            // A block in another shard is not ours to replace: this one then has only replays and unordered events.
+            // A block in another shard must not be replaced. This shard then has only replayed and unordered events of
+            // the aggregate.
             blocked.replace(key, NO_EVENT, new Block(true, 0, 0));
         }
         return new Step(rows, more);
@@ -76,7 +77,10 @@ public final class UnpublishedEvents {
         return ids.isEmpty() ? 0 : dialect.delete(sql, table, Fragment.in("id", ids));
     }
 
-    /** Deletes only the record of a skipped event, and only if no event needs it. */
+    /**
+     * Deletes the aggregate's row in outbox_blocked, which a skip has left, unless the aggregate has unpublished
+     * events.
+     */
     public Step eraseUnusedBlock() throws SQLException {
         for (String table : TABLES) {
             if (!ids("SELECT id FROM " + table, dialect.limit(1)).isEmpty()) {
