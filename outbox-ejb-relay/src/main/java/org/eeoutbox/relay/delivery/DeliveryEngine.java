@@ -107,13 +107,15 @@ public final class DeliveryEngine {
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
         CrashGuard crashes = new CrashGuard(record, this::eventName);
-        CallFailureClassifier judge =
+        CallFailureClassifier classifier =
                 new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
         PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
             var admission = new CallAdmission(limits, pool, nanoClock);
-            add(new ChannelDeliveries(channel, routes, judge, observers, local::parked, admission, nanoClock), limits);
+            add(
+                    new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock),
+                    limits);
         }
         pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
     }
@@ -255,9 +257,9 @@ public final class DeliveryEngine {
                 .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
                 .toList();
         if (!own.isEmpty()) {
-            MissedEventsMonitor watch = new MissedEventsMonitor(table, own, clock);
-            observe(watch);
-            rollout = Optional.of(watch);
+            MissedEventsMonitor monitor = new MissedEventsMonitor(table, own, clock);
+            observe(monitor);
+            rollout = Optional.of(monitor);
         }
     }
 

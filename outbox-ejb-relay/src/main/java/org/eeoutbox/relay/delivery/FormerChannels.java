@@ -26,9 +26,9 @@ final class FormerChannels {
     Map<String, LocalDestination.Consumers> add(ChannelDeliveries events, DeliveryEngine.Defaults defaults) {
         Map<String, List<Heir>> added = new HashMap<>();
         for (Recipient consumer : events.recipients()) {
-            ConsumerParking hold = consumer.hold();
-            for (FormerQueue queue : hold == null ? List.<FormerQueue>of() : hold.former()) {
-                added.computeIfAbsent(queue.hold().channel(), channel -> new ArrayList<>())
+            ConsumerParking parking = consumer.parking();
+            for (FormerQueue queue : parking == null ? List.<FormerQueue>of() : parking.former()) {
+                added.computeIfAbsent(queue.parking().channel(), channel -> new ArrayList<>())
                         .add(new Heir(consumer, queue));
             }
         }

@@ -63,7 +63,7 @@ public final class Pauses {
             ConsumerChannel channel = events.channel();
             for (Recipient each : events.recipients()) {
                 consumers.put(
-                        new Subscription(channel.name(), each.name(), channel.isLocal(), each.hold() != null), each);
+                        new Subscription(channel.name(), each.name(), channel.isLocal(), each.parking() != null), each);
             }
         }
     }

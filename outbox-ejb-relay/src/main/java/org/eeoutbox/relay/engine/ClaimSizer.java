@@ -171,7 +171,7 @@ final class ClaimSizer {
      * allows for all of them, since the destination does not know whose they are.
      */
     private int room() {
-        return maxEvents - Math.max(0, ledger.events() - channel.destination().callsApart());
+        return maxEvents - Math.max(0, ledger.events() - channel.destination().callsOnDedicatedThreads());
     }
 
     private long now() {

@@ -90,7 +90,7 @@ public interface Destination {
     }
 
     /** How many calls of diverted consumers are running on threads of their own. Must not block. */
-    default int callsApart() {
+    default int callsOnDedicatedThreads() {
         return 0;
     }
 

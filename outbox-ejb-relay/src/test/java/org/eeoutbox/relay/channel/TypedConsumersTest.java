@@ -341,11 +341,12 @@ class TypedConsumersTest {
                 .findFirst()
                 .orElseThrow();
         Routes routes = new Routes(registry, () -> null, true, System::nanoTime);
-        CallFailureClassifier judge = new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
+        CallFailureClassifier classifier =
+                new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
         return new ChannelDeliveries(
                         channel,
                         routes,
-                        judge,
+                        classifier,
                         List.of(),
                         null,
                         CallAdmission.unlimited(System::nanoTime),

@@ -17,7 +17,8 @@ class DeliveryOutageTest {
 
     private CallVerdict verdict = CallVerdict.DONE;
     private final Delivery delivery = TestDeliveries.of(
-            TestDeliveries.twoAttempts(EventOrigin.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)), watch -> verdict);
+            TestDeliveries.twoAttempts(EventOrigin.LOCAL, OnFailure.RETRY, Duration.ofSeconds(1)),
+            supervision -> verdict);
 
     private void failWith(CallVerdict.Kind kind) {
         verdict = new CallVerdict.Failure(kind, "shop.Billing.on", new IllegalStateException());

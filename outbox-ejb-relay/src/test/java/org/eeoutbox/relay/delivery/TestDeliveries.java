@@ -19,7 +19,6 @@ import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
-import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.relay.engine.WorkerThreads;
@@ -36,7 +35,7 @@ public final class TestDeliveries {
                 new CallThreads(concurrency, settings.spareThreads(), 0, threads),
                 clock,
                 Batcher.NONE,
-                JobGate.OPEN);
+                (task, source) -> true);
     }
 
     /** Two attempts, with the given delay between them. */
@@ -62,8 +61,10 @@ public final class TestDeliveries {
                 null,
                 clock) {
             @Override
-            protected boolean giveTurns(CallSupervision watch) {
-                return !entry("billing").withoutParking(consumer.apply(watch)).is(NextAction.Type.RELEASE);
+            protected boolean giveTurns(CallSupervision supervision) {
+                return !progressOf("billing")
+                        .withoutParking(consumer.apply(supervision))
+                        .is(NextAction.Type.RELEASE);
             }
 
             @Override

@@ -94,7 +94,7 @@ public final class BatchDelivery implements Batcher {
      */
     boolean deliver(
             List<List<BatchableTask.Share>> shares,
-            CallSupervision watch,
+            CallSupervision supervision,
             Consumer<@Nullable SharedTransaction> current) {
         Route tenant = shares.stream()
                 .flatMap(List::stream)
@@ -115,13 +115,13 @@ public final class BatchDelivery implements Batcher {
                 .collect(Collectors.toSet()));
         boolean complete = true;
         for (Recipient consumer : consumers) {
-            if (channel.judge().crashes().holdsCalls()) {
+            if (channel.classifier().crashes().isSuspectRunning()) {
                 continue; // Its events wait as single calls, without a thread.
             }
-            if (consumer.isBypassed(tenant) || channel.isPaused()) {
+            if (consumer.isPausedOrDiverted(tenant) || channel.isPaused()) {
                 continue;
             }
-            ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), watch);
+            ConsumerBatch batch = new ConsumerBatch(consumer, support, tenant.scope(), supervision);
             lanes.forEach(lane -> add(lane, consumer, batch, queues));
             if (batch.size() > 0 && !run(batch, current)) {
                 report(consumer, batch);
@@ -163,32 +163,33 @@ public final class BatchDelivery implements Batcher {
     }
 
     private boolean run(ConsumerBatch batch, Consumer<@Nullable SharedTransaction> current) {
-        CallFailureClassifier judge = channel.judge();
-        return judge.crashes()
-                .unrecorded(judge::isStopping, () -> batch.run(current))
+        CallFailureClassifier classifier = channel.classifier();
+        return classifier
+                .crashes()
+                .unrecorded(classifier::isStopping, () -> batch.run(current))
                 .orElse(false);
     }
 
     private void add(List<BatchMember> lane, Recipient consumer, ConsumerBatch batch, EmptyQueues queues) {
         for (BatchMember each : lane) {
-            boolean recorded = channel.judge()
+            boolean recorded = channel.classifier()
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
-            if (recorded || !mayJoin(each, consumer.hold(), queues) || !batch.add(each)) {
+            if (recorded || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
                 break; // Its successors must not pass it.
             }
         }
     }
 
-    private static boolean mayJoin(BatchMember event, @Nullable ConsumerParking hold, EmptyQueues ofBatch) {
+    private static boolean mayJoin(BatchMember event, @Nullable ConsumerParking parking, EmptyQueues ofBatch) {
         LocalRow row = event.delivery().row();
         if (row != null && !row.isClaimed()) {
             return false;
         }
         try {
-            return hold == null
-                    || (hold.isClear(event.route(), row == null ? ofBatch : row.queues())
-                            && !hold.followsScheduled(event.route()));
+            return parking == null
+                    || (parking.isClear(event.route(), row == null ? ofBatch : row.queues())
+                            && !parking.followsScheduled(event.route()));
         } catch (RuntimeException e) {
             return false; // Its single delivery asks again.
         }
@@ -200,7 +201,7 @@ public final class BatchDelivery implements Batcher {
         Throwable cause = batch.failure().orElse(null);
         if (batch.difference().isPresent()) {
             exclude(recipient, batch.difference().get());
-        } else if (cause != null && channel.judge().isConflict(cause)) {
+        } else if (cause != null && channel.classifier().isConflict(cause)) {
             size.pause();
             ConsumerLog.BATCH_DEADLOCK.limited(
                     limiter, "", null, consumer, settings.channel(), settings.key("concurrency"));

@@ -28,25 +28,25 @@ final class ConsumerBatch {
     private final TypedConsumer consumer;
     private final ConsumerSupport support;
     private final TenantScope tenant;
-    private final CallSupervision watch;
+    private final CallSupervision supervision;
     private final List<Selected> events = new ArrayList<>();
     private Optional<SharedTransaction> shared = Optional.empty();
     private Optional<Throwable> failure = Optional.empty();
     private boolean watchingCommit;
-    private boolean withdrawn;
+    private boolean cancelled;
 
-    ConsumerBatch(Recipient recipient, ConsumerSupport support, TenantScope tenant, CallSupervision watch) {
+    ConsumerBatch(Recipient recipient, ConsumerSupport support, TenantScope tenant, CallSupervision supervision) {
         this.recipient = recipient;
         this.consumer = recipient.consumer();
         this.support = support;
         this.tenant = tenant;
-        this.watch = watch;
+        this.supervision = supervision;
     }
 
     /** Adds an event, unless it has to be delivered singly. */
     boolean add(BatchMember member) {
         try {
-            Attempt attempt = member.delivery().entry(consumer.name()).next(Optional.empty(), /* free= */ false);
+            Attempt attempt = member.delivery().progressOf(consumer.name()).next(Optional.empty(), /* free= */ false);
             Selection selection = recipient.select(member.route().event(), tenant, attempt);
             return selection.calls().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
@@ -68,8 +68,8 @@ final class ConsumerBatch {
     boolean run(Consumer<@Nullable SharedTransaction> current) {
         Route route = events.get(0).member().route();
         var turn = new ConsumerTurn(recipient.isolation(), Recipient.subject(CallSubject.Kind.EVENT, route, null));
-        if (turn.enter(/* last= */ false) != null) {
-            withdrawn = true;
+        if (turn.enter(/* last= */ false).isPresent()) {
+            cancelled = true;
             return false;
         }
         boolean committed = false;
@@ -86,15 +86,16 @@ final class ConsumerBatch {
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             failure = failure.or(() -> Optional.of(e));
         } finally {
-            withdrawn |= watchingCommit && !watch.end();
+            cancelled |= watchingCommit && !supervision.end();
             turn.leave();
             current.accept(null);
             support.resetTransaction();
         }
-        if (!committed || withdrawn) {
+        if (!committed || cancelled) {
             return false;
         }
-        events.forEach(each -> each.member().delivery().entry(consumer.name()).after(CallVerdict.DONE));
+        events.forEach(
+                each -> each.member().delivery().progressOf(consumer.name()).after(CallVerdict.DONE));
         return true;
     }
 
@@ -113,11 +114,11 @@ final class ConsumerBatch {
 
                 last.outcome().join(transaction);
                 if (!events.get(i).member().mayBeCalled(transaction, i == 0) || !begin(last, turn)) {
-                    withdrawn = true;
+                    cancelled = true;
                     return false;
                 }
                 failure = recipient.observed(call, steps, turn);
-                withdrawn = !watch.end();
+                cancelled = !supervision.end();
                 if (failure.isPresent()) {
                     turn.failed();
                 } else {
@@ -126,7 +127,7 @@ final class ConsumerBatch {
                 if (failure.isEmpty() && transaction.hasCallCommitted()) {
                     return true;
                 }
-                if (withdrawn || failure.isPresent()) {
+                if (cancelled || failure.isPresent()) {
                     return false;
                 }
             }
@@ -136,17 +137,17 @@ final class ConsumerBatch {
         }
         // The application's code runs during the commit too, so that is watched as a repetition of the last call.
         watchingCommit = last != null && begin(last, turn);
-        withdrawn = last != null && !watchingCommit;
-        return !withdrawn;
+        cancelled = last != null && !watchingCommit;
+        return !cancelled;
     }
 
     private boolean begin(Call call, ConsumerTurn turn) {
-        return watch.begin(call, turn) == CallSupervision.Admission.GRANTED;
+        return supervision.begin(call, turn) == CallSupervision.Admission.GRANTED;
     }
 
     /** Whether an event was taken from the batch, or the batch from its thread. Its other consumers then get no turn. */
     boolean isWithdrawn() {
-        return withdrawn;
+        return cancelled;
     }
 
     /** Why the consumer's results in a batch could differ from those of single delivery, if the batch has shown that. */

@@ -34,16 +34,18 @@ final class JobBatch implements Batcher.Batch {
     }
 
     @Override
-    public DeliveryJob.Next run(CallSupervision watch) {
+    public DeliveryJob.Next run(CallSupervision supervision) {
         List<Runnable> leaves = new ArrayList<>();
         try {
             List<List<BatchableTask.Share>> joined =
                     lanes.stream().map(lane -> join(lane, leaves)).toList();
-            if (!delivery.deliver(joined, watch, transaction::set)) {
+            if (!delivery.deliver(joined, supervision, transaction::set)) {
                 return DeliveryJob.Next.finish(() -> {});
             }
             List<Runnable> actions = new ArrayList<>();
-            finished = joined.stream().map(lane -> finish(lane, watch, actions)).toList();
+            finished = joined.stream()
+                    .map(lane -> finish(lane, supervision, actions))
+                    .toList();
             actions.addAll(leaves);
             leaves.clear();
             return DeliveryJob.Next.finish(() -> actions.forEach(Runnable::run));
@@ -67,11 +69,12 @@ final class JobBatch implements Batcher.Batch {
     }
 
     /** A job with no consumer left makes no call when it runs, and only says how it is acked. */
-    private static int finish(List<BatchableTask.Share> lane, CallSupervision watch, List<Runnable> actions) {
+    private static int finish(List<BatchableTask.Share> lane, CallSupervision supervision, List<Runnable> actions) {
         int count = 0;
         for (BatchableTask.Share each : lane) {
-            Runnable action =
-                    each.events().get(0).isDelivered() ? each.task().run(watch).finish() : null;
+            Runnable action = each.events().get(0).isDelivered()
+                    ? each.task().run(supervision).finish()
+                    : null;
             if (action == null) {
                 break;
             }

@@ -107,7 +107,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** Subscribes once the scheduler has started. The connector ends the subscription itself, after its last commit. */
     public void subscribeTo(org.reactivestreams.Publisher<? extends Message<?>> stream) {
-        source.submit(this, watch -> {
+        source.submit(this, supervision -> {
             try {
                 stream.subscribe(this);
             } catch (RuntimeException | Error e) {
@@ -305,7 +305,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     /** Keeps reporting that the connector has stopped, until the outbox stops too. */
     private void ended(@Nullable Throwable cause) {
         AtomicBoolean paused = new AtomicBoolean();
-        source.submit(this, watch -> {
+        source.submit(this, supervision -> {
             if (paused.getAndSet(true) && !stopped) {
                 stalls.ended();
                 consumers.reportFailure().run();

@@ -98,7 +98,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
 
     /** A revocation waits for the run, and for the ack or nack that follows it. */
     @Override
-    public DeliveryJob.Next run(CallSupervision watch) {
+    public DeliveryJob.Next run(CallSupervision supervision) {
         if (!assignment.begin()) {
             return drop();
         }
@@ -108,7 +108,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
                 window.failed(slot);
                 return assignment.isRevoked() ? drop() : STAY;
             }
-            NextAction action = delivery.run(watch.onlyWhile(() -> !assignment.isRevoked()));
+            NextAction action = delivery.run(supervision.onlyWhile(() -> !assignment.isRevoked()));
             if (action.is(NextAction.Type.RELEASE)) {
                 return drop();
             }
@@ -149,7 +149,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
     /** A message is postponed for a paused consumer only if it cannot be parked. A stop would wait for it in vain. */
     private void reportUnparked() {
         for (String consumer : subscriber.pausedConsumers()) {
-            if (delivery.entry(consumer)
+            if (delivery.progressOf(consumer)
                     .action()
                     .filter(last -> last.is(NextAction.Type.POSTPONE))
                     .isPresent()) {
@@ -160,11 +160,11 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         }
     }
 
-    private void logRetry(ConsumerProgress entry) {
-        entry.action()
+    private void logRetry(ConsumerProgress progress) {
+        progress.action()
                 .filter(action -> !action.givesUp())
                 .ifPresent(action -> action.failure()
-                        .ifPresent(failure -> subscriber.log().retrying(name(), entry.consumer(), action, failure)));
+                        .ifPresent(failure -> subscriber.log().retrying(name(), progress.consumer(), action, failure)));
     }
 
     private String name() {
@@ -177,13 +177,13 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
                 .filter(each -> each.action()
                         .filter(last -> last.is(NextAction.Type.WAIT))
                         .isPresent());
-        for (ConsumerProgress entry : Stream.concat(delivery.all().filter(ConsumerProgress::isOfLatestRun), waiting)
+        for (ConsumerProgress progress : Stream.concat(delivery.all().filter(ConsumerProgress::isOfLatestRun), waiting)
                 .toList()) {
-            Optional<Failure> failure = entry.action().flatMap(NextAction::failure);
+            Optional<Failure> failure = progress.action().flatMap(NextAction::failure);
             if (failure.isPresent()) {
                 subscriber
                         .stalls()
-                        .retrying(this, event == null ? NO_ID : Call.idOf(event), entry.consumer(), failure.get());
+                        .retrying(this, event == null ? NO_ID : Call.idOf(event), progress.consumer(), failure.get());
                 return;
             }
         }

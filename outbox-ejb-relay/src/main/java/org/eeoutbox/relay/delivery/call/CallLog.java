@@ -93,13 +93,13 @@ final class CallLog {
     }
 
     /** Logs a call's success if the consumer had failed on the event. The relay does that for a row that has stored its failure. */
-    void recovery(ConsumerProgress entry, Envelope event, @Nullable LocalRow row) {
-        if (!entry.isDone()) {
+    void recovery(ConsumerProgress progress, Envelope event, @Nullable LocalRow row) {
+        if (!progress.isDone()) {
             return;
         }
         boolean named =
                 event.metadata().attribute("id").filter(recoveries::forget).isPresent();
-        if ((named || entry.hasFailed()) && (row == null || !row.isRetry())) {
+        if ((named || progress.hasFailed()) && (row == null || !row.isRetry())) {
             recoveries.log(named, nameOf(event), consumer.channel().name(), consumer.name());
         }
     }

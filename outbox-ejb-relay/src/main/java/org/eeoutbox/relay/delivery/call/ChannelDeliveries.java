@@ -39,7 +39,7 @@ public final class ChannelDeliveries {
 
     private final ConsumerChannel channel;
     private final Routes routes;
-    private final CallFailureClassifier judge;
+    private final CallFailureClassifier classifier;
     private final List<CallObserver> observers;
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
@@ -57,14 +57,14 @@ public final class ChannelDeliveries {
     public ChannelDeliveries(
             ConsumerChannel channel,
             Routes routes,
-            CallFailureClassifier judge,
+            CallFailureClassifier classifier,
             List<CallObserver> observers,
             @Nullable BiConsumer<String, ShardId> wakeRelay,
             CallAdmission admission,
             LongSupplier nanoClock) {
         this.channel = channel;
         this.routes = routes;
-        this.judge = judge;
+        this.classifier = classifier;
         this.observers = observers;
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
@@ -73,13 +73,13 @@ public final class ChannelDeliveries {
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
         for (TypedConsumer consumer : channel.consumers()) {
-            ConsumerParking hold =
+            ConsumerParking parking =
                     settings.parks() && wakeRelay != null ? new ConsumerParking(consumer, wakeRelay, nanoClock) : null;
             var isolation = new ConsumerIsolation(
                     admission,
                     consumer.policy().isolation(),
                     new IsolationLog(channel.name(), consumer.name(), limiter));
-            all.add(new Recipient(consumer, hold, isolation, judge, observers, limiter));
+            all.add(new Recipient(consumer, parking, isolation, classifier, observers, limiter));
         }
         this.recipients = List.copyOf(all);
     }
@@ -102,8 +102,8 @@ public final class ChannelDeliveries {
         return routes;
     }
 
-    public CallFailureClassifier judge() {
-        return judge;
+    public CallFailureClassifier classifier() {
+        return classifier;
     }
 
     public LongSupplier clock() {
@@ -132,20 +132,21 @@ public final class ChannelDeliveries {
     }
 
     /** New entries for some of its consumers. */
-    List<ConsumerProgress> entries(List<Recipient> consumers, EventOrigin source, @Nullable LocalRow row) {
-        List<ConsumerProgress> entries = new ArrayList<>(consumers.size());
+    List<ConsumerProgress> newProgress(List<Recipient> consumers, EventOrigin source, @Nullable LocalRow row) {
+        List<ConsumerProgress> progress = new ArrayList<>(consumers.size());
         for (Recipient each : consumers) {
-            entries.add(entry(each.name(), each.consumer().policy(), source, row));
+            progress.add(newProgress(each.name(), each.consumer().policy(), source, row));
         }
-        return entries;
+        return progress;
     }
 
     /** A new entry for an event as a whole. */
     ConsumerProgress whole(EventOrigin source, @Nullable LocalRow row) {
-        return entry("", channel.policy(), source, row);
+        return newProgress("", channel.policy(), source, row);
     }
 
-    private ConsumerProgress entry(String consumer, RetryPolicy policy, EventOrigin source, @Nullable LocalRow row) {
+    private ConsumerProgress newProgress(
+            String consumer, RetryPolicy policy, EventOrigin source, @Nullable LocalRow row) {
         return new ConsumerProgress(
                 consumer, new Rules(source, onFailure, policy, Math::random), row == null ? 0 : row.attempts(), clock);
     }

@@ -63,7 +63,7 @@ public final class CopyDelivery extends Delivery {
             Predicate<Failure> honoured) {
         super(
                 deliveries.whole(EventOrigin.PARKED_COPY, copy),
-                deliveries.entries(List.of(consumer), EventOrigin.PARKED_COPY, copy),
+                deliveries.newProgress(List.of(consumer), EventOrigin.PARKED_COPY, copy),
                 copy,
                 deliveries.clock());
         OutboxMessage message = copy.event().message();
@@ -163,25 +163,25 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(CallSupervision watch) {
+    protected boolean giveTurns(CallSupervision supervision) {
         if (!deliveries.pauseCheck().admits(this)) {
             return true;
         }
-        ConsumerProgress entry = entries().get(0);
+        ConsumerProgress progress = progressOfConsumers().get(0);
         try {
             if (consumer.isPaused() || !copy.isUnchanged()) {
                 return false;
             }
-            NextAction action = recorded.isPresent() ? entry.after(recorded.get()) : deliver(entry, watch);
+            NextAction action = recorded.isPresent() ? progress.after(recorded.get()) : deliver(progress, supervision);
             return !action.is(NextAction.Type.RELEASE);
         } catch (RuntimeException e) {
             // For example, an operator has repaired its headers wrongly.
-            consumer.afterOwnFailure(entry, e);
+            consumer.afterOwnFailure(progress, e);
             return true;
         }
     }
 
-    private NextAction deliver(ConsumerProgress entry, CallSupervision watch) {
+    private NextAction deliver(ConsumerProgress progress, CallSupervision supervision) {
         OutboxEvent row = copy.event();
         StoreHandle store = copy.store();
         boolean local = channel.isLocal();
@@ -197,28 +197,28 @@ public final class CopyDelivery extends Delivery {
         tenant = route.owned().tenant();
         if (route.state() == TenantState.RETIRED) {
             deliveries.drop(route);
-            return entry.after(CallVerdict.DONE);
+            return progress.after(CallVerdict.DONE);
         }
         if (storeWasUnknown && store() != null) {
-            return entry.after(CallVerdict.NotCalled.STORE_FOUND);
+            return progress.after(CallVerdict.NotCalled.STORE_FOUND);
         }
-        ConsumerParking hold = consumer.hold();
-        if (routes.hasTenants() && hold != null && hold.followsOwnQueue(route, store, row.message())) {
+        ConsumerParking parking = consumer.parking();
+        if (routes.hasTenants() && parking != null && parking.followsOwnQueue(route, store, row.message())) {
             Exception reason = new RetryAfterException(
                     "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
-            return entry.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
+            return progress.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
         }
-        if (hold != null && !hold.former().isEmpty() && !request) {
-            Optional<CallVerdict> instead = new TakenOverCopies(consumer, hold).examine(copy, route);
+        if (parking != null && !parking.former().isEmpty() && !request) {
+            Optional<CallVerdict> instead = new TakenOverCopies(consumer, parking).examine(copy, route);
             if (instead.isPresent()) {
-                return entry.after(instead.get());
+                return progress.after(instead.get());
             }
         }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
         boolean repeats = ReprocessRequest.repeatsEffect(row.message().headers());
-        NextAction action =
-                consumer.call(entry, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), watch);
-        consumer.log().recovery(entry, event, copy);
+        NextAction action = consumer.call(
+                progress, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), supervision);
+        consumer.log().recovery(progress, event, copy);
         return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
     }
 
@@ -230,18 +230,21 @@ public final class CopyDelivery extends Delivery {
         OutboxMessage message = copy.event().message();
         boolean failsUnknown = channel.settings().unknownTypes() == UnknownTypes.FAIL;
         for (Recipient other : deliveries.recipients()) {
-            ConsumerParking hold = other.hold();
-            if (hold == null || other.equals(consumer)) {
+            ConsumerParking parking = other.parking();
+            if (parking == null || other.equals(consumer)) {
                 continue;
             }
-            boolean sharedFormerName = new TakenOverCopies(other, hold).queueOf(copy.event()) != null
+            boolean sharedFormerName = new TakenOverCopies(other, parking).queueOf(copy.event()) != null
                     && message.headers().containsKey(ParkedCopy.METHOD);
             if (!sharedFormerName && !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
                 continue;
             }
             String method = other.methodFor(event).orElse(null);
             if (method != null
-                    && hold.park(copy.store(), ParkedCopy.forAnother(message, hold.channel(), method), copy.event())
+                    && parking.park(
+                                    copy.store(),
+                                    ParkedCopy.forAnother(message, parking.channel(), method),
+                                    copy.event())
                             .isEmpty()) {
                 return false;
             }

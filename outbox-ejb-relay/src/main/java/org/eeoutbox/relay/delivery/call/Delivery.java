@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Delivery implements StoreAffinity {
 
     private final ConsumerProgress whole;
-    private final List<ConsumerProgress> entries;
+    private final List<ConsumerProgress> progressOfConsumers;
     private final @Nullable LocalRow row;
     private final LongSupplier clock;
     private volatile boolean running;
@@ -34,24 +34,29 @@ public abstract class Delivery implements StoreAffinity {
      * @param nanoClock that of the entries
      */
     protected Delivery(
-            ConsumerProgress whole, List<ConsumerProgress> entries, @Nullable LocalRow row, LongSupplier nanoClock) {
+            ConsumerProgress whole,
+            List<ConsumerProgress> progressOfConsumers,
+            @Nullable LocalRow row,
+            LongSupplier nanoClock) {
         this.whole = whole;
-        this.entries = entries;
+        this.progressOfConsumers = progressOfConsumers;
         this.row = row;
         this.clock = nanoClock;
     }
 
     /** Gives a turn to each consumer that is due, and returns what follows for the event. */
-    public final NextAction run(CallSupervision watch) {
+    public final NextAction run(CallSupervision supervision) {
         long now = clock.getAsLong();
         boolean awaited = false;
         whole.beginRun(running, now);
-        for (ConsumerProgress entry : entries) {
-            entry.beginRun(running, now);
-            awaited |= entry.awaitsTurn();
+        for (ConsumerProgress progress : progressOfConsumers) {
+            progress.beginRun(running, now);
+            awaited |= progress.awaitsTurn();
         }
         running = true;
-        if (awaited && whole.awaitsTurn() && !giveTurns(row == null ? watch : watch.onlyWhile(row::isUnchanged))) {
+        if (awaited
+                && whole.awaitsTurn()
+                && !giveTurns(row == null ? supervision : supervision.onlyWhile(row::isUnchanged))) {
             return NextAction.RELEASED;
         }
         running = false;
@@ -60,15 +65,15 @@ public abstract class Delivery implements StoreAffinity {
     }
 
     /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */
-    protected abstract boolean giveTurns(CallSupervision watch);
+    protected abstract boolean giveTurns(CallSupervision supervision);
 
     /** Follows each run, unless the event was taken away. */
     protected void runEnded() {}
 
     private NextAction combined(long now) {
         StoreHandle needed = store();
-        Stream<NextAction> ofConsumers =
-                entries.stream().flatMap(each -> each.pending(now).map(action -> action.of(each.consumer())).stream());
+        Stream<NextAction> ofConsumers = progressOfConsumers.stream()
+                .flatMap(each -> each.pending(now).map(action -> action.of(each.consumer())).stream());
         return Rules.combine(
                 whole.source(),
                 Stream.concat(whole.pending(now).stream(), ofConsumers).toList(),
@@ -80,20 +85,20 @@ public abstract class Delivery implements StoreAffinity {
     }
 
     /** One for each consumer, in the order in which they are called. */
-    public final List<ConsumerProgress> entries() {
-        return entries;
+    public final List<ConsumerProgress> progressOfConsumers() {
+        return progressOfConsumers;
     }
 
     /** The same, after that of the event as a whole. */
     public final Stream<ConsumerProgress> all() {
-        return Stream.concat(Stream.of(whole), entries.stream());
+        return Stream.concat(Stream.of(whole), progressOfConsumers.stream());
     }
 
     /** The entry of one of its consumers. */
-    public final ConsumerProgress entry(String consumer) {
-        for (ConsumerProgress entry : entries) {
-            if (entry.consumer().equals(consumer)) {
-                return entry;
+    public final ConsumerProgress progressOf(String consumer) {
+        for (ConsumerProgress progress : progressOfConsumers) {
+            if (progress.consumer().equals(consumer)) {
+                return progress;
             }
         }
         throw new IllegalArgumentException(consumer);
@@ -111,7 +116,7 @@ public abstract class Delivery implements StoreAffinity {
 
     /** Makes the next run report this failure instead of calling that consumer. Does not block. */
     public final void timedOut(Call call, Throwable cause) {
-        entry(call.consumer()).timedOut(new ConsumerProgress.Timeout(call, cause));
+        progressOf(call.consumer()).timedOut(new ConsumerProgress.Timeout(call, cause));
     }
 
     /** Gives the event up, so that the order checks of the consumers that have failed do not wait for it. */
@@ -127,8 +132,8 @@ public abstract class Delivery implements StoreAffinity {
 
     @Override
     public final boolean isDelivered() {
-        for (ConsumerProgress entry : entries) {
-            if (!entry.isDone()) {
+        for (ConsumerProgress progress : progressOfConsumers) {
+            if (!progress.isDone()) {
                 return false;
             }
         }

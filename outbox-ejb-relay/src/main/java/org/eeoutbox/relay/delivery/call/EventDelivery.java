@@ -38,7 +38,7 @@ final class EventDelivery extends Delivery {
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
         super(
                 channel.whole(sourceOf(row), row),
-                channel.entries(channel.recipients(), sourceOf(row), row),
+                channel.newProgress(channel.recipients(), sourceOf(row), row),
                 row,
                 channel.clock());
         this.channel = channel;
@@ -65,7 +65,7 @@ final class EventDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(CallSupervision watch) {
+    protected boolean giveTurns(CallSupervision supervision) {
         if (!channel.pauseCheck().admits(this)) {
             return true;
         }
@@ -81,12 +81,12 @@ final class EventDelivery extends Delivery {
         } catch (RuntimeException | LinkageError e) {
             ConsumerChannel failed = channel.channel();
             failed.reportFailure();
-            whole().withoutParking(channel.judge().classify(failed.policy(), failed.name(), e));
+            whole().withoutParking(channel.classifier().classify(failed.policy(), failed.name(), e));
             return true;
         }
         if (route.state() == TenantState.RETIRED) {
             channel.drop(route);
-            entries().forEach(each -> each.after(CallVerdict.DONE));
+            progressOfConsumers().forEach(each -> each.after(CallVerdict.DONE));
             return true;
         }
         if (storeWasUnknown && store() != null) {
@@ -94,12 +94,12 @@ final class EventDelivery extends Delivery {
             return true;
         }
         for (Recipient consumer : channel.recipients()) {
-            ConsumerProgress entry = entry(consumer.name());
-            if (entry.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
-                if (serve(consumer, entry, route, watch).is(NextAction.Type.RELEASE)) {
+            ConsumerProgress progress = progressOf(consumer.name());
+            if (progress.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
+                if (giveTurn(consumer, progress, route, supervision).is(NextAction.Type.RELEASE)) {
                     return false;
                 }
-                if (entry.isAt(CallVerdict.NotCalled.DEFERRED)) {
+                if (progress.isAt(CallVerdict.NotCalled.DEFERRED)) {
                     break; // The later consumers keep their place.
                 }
             }
@@ -115,86 +115,93 @@ final class EventDelivery extends Delivery {
         return routes.admit(found, row == null ? null : row.store());
     }
 
-    private NextAction serve(Recipient consumer, ConsumerProgress entry, Route route, CallSupervision watch) {
+    private NextAction giveTurn(
+            Recipient consumer, ConsumerProgress progress, Route route, CallSupervision supervision) {
         try {
             LocalRow row = row();
             if (row != null && !row.isUnchanged()) {
-                return entry.after(CallVerdict.ABANDONED);
+                return progress.after(CallVerdict.ABANDONED);
             }
-            ConsumerParking hold = consumer.hold();
-            NextAction held = hold == null ? null : waitBehindParked(consumer, hold, entry, route);
-            if (held != null) {
-                return held;
+            ConsumerParking parking = consumer.parking();
+            NextAction behindParked = parking == null ? null : waitBehindParked(consumer, parking, progress, route);
+            if (behindParked != null) {
+                return behindParked;
             }
             // A redelivery that has passed its aggregate's parked events would take effect after them if it were
             // diverted.
-            boolean passes = row == null && hold != null && consumer.isBypassed(route) && hold.hasQueue(route);
+            boolean passes =
+                    row == null && parking != null && consumer.isPausedOrDiverted(route) && parking.hasQueue(route);
             return call(
                     consumer,
-                    entry,
+                    progress,
                     route,
                     passes ? CallSubject.Kind.UNDIVERTABLE_EVENT : CallSubject.Kind.EVENT,
-                    watch);
+                    supervision);
         } catch (RuntimeException e) {
-            return consumer.afterOwnFailure(entry, e);
+            return consumer.afterOwnFailure(progress, e);
         }
     }
 
     private NextAction call(
-            Recipient consumer, ConsumerProgress entry, Route route, CallSubject.Kind subject, CallSupervision watch) {
+            Recipient consumer,
+            ConsumerProgress progress,
+            Route route,
+            CallSubject.Kind subject,
+            CallSupervision supervision) {
         NextAction action =
-                consumer.call(entry, route, Recipient.subject(subject, route, null), Optional.empty(), watch);
+                consumer.call(progress, route, Recipient.subject(subject, route, null), Optional.empty(), supervision);
         if (action.is(NextAction.Type.ACK)) {
-            consumer.log().recovery(entry, route.event(), row());
+            consumer.log().recovery(progress, route.event(), row());
         }
-        ConsumerParking hold = consumer.hold();
-        if (hold == null || !action.is(NextAction.Type.PARK)) {
+        ConsumerParking parking = consumer.parking();
+        if (parking == null || !action.is(NextAction.Type.PARK)) {
             return action;
         }
         Failure failure = action.failure().orElse(null);
         try {
-            return park(consumer, hold, entry, route, failure, watch);
+            return park(consumer, parking, progress, route, failure, supervision);
         } catch (OutboxMessageException unstorable) {
             if (failure == null) {
                 return subject == CallSubject.Kind.EVENT && !consumer.isPaused()
-                        ? call(consumer, entry, route, CallSubject.Kind.UNDIVERTABLE_EVENT, watch)
-                        : entry.withoutParking(CallVerdict.NotCalled.PAUSED);
+                        ? call(consumer, progress, route, CallSubject.Kind.UNDIVERTABLE_EVENT, supervision)
+                        : progress.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
             // The consumer still gets the wait that it has asked for. Otherwise operators must see why parking fails.
             return failure.kind() == CallVerdict.Kind.WAIT
-                    ? entry.withoutParking(failure)
-                    : consumer.afterOwnFailure(entry, unstorable);
+                    ? progress.withoutParking(failure)
+                    : consumer.afterOwnFailure(progress, unstorable);
         }
     }
 
     /** Null if the aggregate has no parked events that must come first. */
     private @Nullable NextAction waitBehindParked(
-            Recipient consumer, ConsumerParking hold, ConsumerProgress entry, Route route) {
-        if (hold.followsScheduled(route)) {
+            Recipient consumer, ConsumerParking parking, ConsumerProgress progress, Route route) {
+        if (parking.followsScheduled(route)) {
             try {
-                return park(consumer, hold, entry, route, null, CallSupervision.NONE);
+                return park(consumer, parking, progress, route, null, CallSupervision.NONE);
             } catch (OutboxMessageException unstorable) {
-                return entry.withoutParking(CallVerdict.NotCalled.PAUSED);
+                return progress.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
         }
         LocalRow row = row();
-        if (row != null && row.isClaimed() && hold.isClear(route, row.queues())) {
+        if (row != null && row.isClaimed() && parking.isClear(route, row.queues())) {
             return null;
         }
         for (Route.Queue queue : route.queues()) {
             Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
-            CallVerdict verdict = hold.examine(route, queue, copy).orElse(null);
+            CallVerdict verdict = parking.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
-                boolean stuck = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isBypassed(route);
-                NextAction action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+                boolean blocked = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isPausedOrDiverted(route);
+                NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
                 return action.is(NextAction.Type.PARK)
                         ? afterParking(
-                                entry, hold.park(queue.store(), marked(copy.get(), consumer, entry, route), original()))
+                                progress,
+                                parking.park(queue.store(), marked(copy.get(), consumer, progress, route), original()))
                         : action;
             }
         }
-        for (FormerQueue former : hold.former()) {
-            NextAction action = waitBehindFormer(consumer, hold, former, entry, route);
+        for (FormerQueue former : parking.former()) {
+            NextAction action = waitBehindFormer(consumer, parking, former, progress, route);
             if (action != null) {
                 return action;
             }
@@ -204,32 +211,32 @@ final class EventDelivery extends Delivery {
 
     /** Null unless copies under a former name of the consumer must come first. */
     private @Nullable NextAction waitBehindFormer(
-            Recipient consumer, ConsumerParking hold, FormerQueue former, ConsumerProgress entry, Route route) {
+            Recipient consumer, ConsumerParking parking, FormerQueue former, ConsumerProgress progress, Route route) {
         former.refresh(routes.defaultStore());
         for (Route.Queue queue : route.queues()) {
             Supplier<OutboxMessage> copy =
                     () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
             CallVerdict verdict = former.next(route, queue)
-                    .flatMap(ahead -> former.hold().examine(route, queue, copy))
+                    .flatMap(ahead -> former.parking().examine(route, queue, copy))
                     .orElse(null);
             if (verdict == null) {
                 continue;
             }
-            boolean stuck =
-                    verdict == CallVerdict.NotCalled.QUEUE_DRAINS && (former.isInUse() || consumer.isBypassed(route));
-            NextAction action = entry.after(stuck ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
+            boolean blocked = verdict == CallVerdict.NotCalled.QUEUE_DRAINS
+                    && (former.isInUse() || consumer.isPausedOrDiverted(route));
+            NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
             if (!action.is(NextAction.Type.PARK)) {
                 return action;
             }
             if (former.isInUse()) {
-                return afterParking(entry, former.hold().park(queue.store(), copy.get(), original()));
+                return afterParking(progress, former.parking().park(queue.store(), copy.get(), original()));
             }
             LocalRow row = row();
             if (row != null) {
-                row.queues().forget(hold, queue);
+                row.queues().forget(parking, queue);
             }
             OutboxMessage own = channel.copy(consumer, route.event(), queue.aggregate());
-            return afterParking(entry, hold.park(queue.store(), own, original()));
+            return afterParking(progress, parking.park(queue.store(), own, original()));
         }
         return null;
     }
@@ -241,41 +248,42 @@ final class EventDelivery extends Delivery {
      */
     private NextAction park(
             Recipient consumer,
-            ConsumerParking hold,
-            ConsumerProgress entry,
+            ConsumerParking parking,
+            ConsumerProgress progress,
             Route route,
             @Nullable Failure failure,
-            CallSupervision watch) {
+            CallSupervision supervision) {
         LocalRow row = row();
         if (row != null) {
-            row.queues().forget(hold, route.home());
+            row.queues().forget(parking, route.home());
         }
         OutboxMessage copy = channel.copy(consumer, route.event(), route.home().aggregate());
         if (failure != null) {
             copy = RecordedFailure.addTo(copy, failure);
         } else {
-            copy = marked(route.isScheduled() ? ParkedCopy.inTurn(copy) : copy, consumer, entry, route);
+            copy = marked(route.isScheduled() ? ParkedCopy.inTurn(copy) : copy, consumer, progress, route);
         }
-        Optional<UUID> id = hold.parkFailed(route, copy, original());
+        Optional<UUID> id = parking.parkFailed(route, copy, original());
         if (id.isPresent() && failure != null) {
             consumer.log().parked(route.event());
         }
         OutboxMessage stored = copy;
         id.ifPresent(known ->
-                watch.parked(consumer.name(), () -> ConsumerParking.isUnchanged(route.parksIn(), known, stored)));
-        return afterParking(entry, id);
+                supervision.parked(consumer.name(), () -> ConsumerParking.isUnchanged(route.parksIn(), known, stored)));
+        return afterParking(progress, id);
     }
 
     /** A diversion must not cost an event its direct call. */
-    private static OutboxMessage marked(OutboxMessage copy, Recipient consumer, ConsumerProgress entry, Route route) {
-        boolean diverted = entry.isAt(CallVerdict.NotCalled.DIVERTED)
+    private static OutboxMessage marked(
+            OutboxMessage copy, Recipient consumer, ConsumerProgress progress, Route route) {
+        boolean diverted = progress.isAt(CallVerdict.NotCalled.DIVERTED)
                 || consumer.isolation().parksEvents(route.owned().tenant());
-        return diverted && !entry.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
+        return diverted && !progress.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
     }
 
     /** No copy is made if an operator has removed or changed the row. */
-    private static NextAction afterParking(ConsumerProgress entry, Optional<UUID> copy) {
-        return entry.after(copy.isPresent() ? CallVerdict.DONE : CallVerdict.ABANDONED);
+    private static NextAction afterParking(ConsumerProgress progress, Optional<UUID> copy) {
+        return progress.after(copy.isPresent() ? CallVerdict.DONE : CallVerdict.ABANDONED);
     }
 
     private @Nullable OutboxEvent original() {
@@ -291,7 +299,9 @@ final class EventDelivery extends Delivery {
     @Override
     public void skip() {
         for (Recipient each : channel.recipients()) {
-            if (owned != null && !entry(each.name()).isDone() && each.consumer().rejectsGaps()) {
+            if (owned != null
+                    && !progressOf(each.name()).isDone()
+                    && each.consumer().rejectsGaps()) {
                 Route route = route();
                 each.consumer().drop(route.event().metadata(), route.scope());
             }

@@ -71,7 +71,7 @@ public final class PauseCheck {
                 || pauses.catchUp()) {
             return true;
         }
-        event.entry(consumer.name()).withoutParking(outage(consumer.name(), "the consumer was not called"));
+        event.progressOf(consumer.name()).withoutParking(outage(consumer.name(), "the consumer was not called"));
         return false;
     }
 

@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class Recipient {
 
     private final TypedConsumer consumer;
-    private final @Nullable ConsumerParking hold;
+    private final @Nullable ConsumerParking parking;
     private final ConsumerIsolation isolation;
-    private final CallFailureClassifier judge;
+    private final CallFailureClassifier classifier;
     private final List<CallObserver> observers;
     private final LogLimiter limiter;
     private final CallLog log;
@@ -53,16 +53,16 @@ public final class Recipient {
     /** The observers are a live list, and what they throw is dropped. */
     Recipient(
             TypedConsumer consumer,
-            @Nullable ConsumerParking hold,
+            @Nullable ConsumerParking parking,
             ConsumerIsolation isolation,
-            CallFailureClassifier judge,
+            CallFailureClassifier classifier,
             List<CallObserver> observers,
             LogLimiter limiter) {
         this.consumer = consumer;
-        this.hold = hold;
+        this.parking = parking;
         this.isolation = isolation;
         this.lateFailures = new LateFailures(isolation::now);
-        this.judge = judge;
+        this.classifier = classifier;
         this.observers = observers;
         this.limiter = limiter;
         this.log = new CallLog(consumer, limiter);
@@ -86,8 +86,8 @@ public final class Recipient {
     }
 
     /** Null unless its failed events are parked. */
-    public @Nullable ConsumerParking hold() {
-        return hold;
+    public @Nullable ConsumerParking parking() {
+        return parking;
     }
 
     public ConsumerIsolation isolation() {
@@ -95,7 +95,7 @@ public final class Recipient {
     }
 
     /** Whether the event would be parked without a call, so that its aggregate's parked events will not drain soon either. */
-    public boolean isBypassed(Route route) {
+    public boolean isPausedOrDiverted(Route route) {
         return paused || isolation.parksEvents(route.owned().tenant());
     }
 
@@ -121,18 +121,22 @@ public final class Recipient {
      * @param request the id of the operator's request to reprocess the event, if this is one
      */
     NextAction call(
-            ConsumerProgress entry, Route route, CallSubject subject, Optional<UUID> request, CallSupervision watch) {
-        ConsumerProgress.Timeout earlier = entry.takeTimeout().orElse(null);
+            ConsumerProgress progress,
+            Route route,
+            CallSubject subject,
+            Optional<UUID> request,
+            CallSupervision supervision) {
+        ConsumerProgress.Timeout earlier = progress.takeTimeout().orElse(null);
         if (earlier != null) {
-            CallVerdict verdict = judge.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
+            CallVerdict verdict = classifier.afterCall(consumer, failed(earlier.call(), earlier.cause()), route);
             ConsumerTurn turn = new ConsumerTurn(isolation, subject);
             Duration timeout = consumer.channel().settings().timeout().orElse(Duration.ZERO);
             turn.called(timeout.toNanos(), /* ignored= */ false);
-            return entry.after(turn.failed(verdict, entry));
+            return progress.after(turn.failed(verdict, progress));
         }
         NextAction action;
         do {
-            action = entry.after(takeTurn(entry, route, subject, request, watch));
+            action = progress.after(takeTurn(progress, route, subject, request, supervision));
         } while (action.is(NextAction.Type.REPEAT));
         return action;
     }
@@ -144,9 +148,13 @@ public final class Recipient {
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */
     private CallVerdict takeTurn(
-            ConsumerProgress entry, Route route, CallSubject subject, Optional<UUID> request, CallSupervision watch) {
+            ConsumerProgress progress,
+            Route route,
+            CallSubject subject,
+            Optional<UUID> request,
+            CallSupervision supervision) {
         ConsumerTurn turn = new ConsumerTurn(isolation, subject);
-        Attempt attempt = entry.next(request, turn.isFree());
+        Attempt attempt = progress.next(request, turn.isFree());
         TypedConsumer.Selection selection;
         try {
             selection = select(route.event(), route.scope(), attempt);
@@ -154,7 +162,7 @@ public final class Recipient {
                 consumer.skip(selection.event().metadata(), route.scope());
             }
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
-            return judge.afterCall(consumer, failedBeforeCall(route.event(), e), route);
+            return classifier.afterCall(consumer, failedBeforeCall(route.event(), e), route);
         }
         if (selection.calls().isEmpty()) {
             return CallVerdict.DONE;
@@ -166,22 +174,25 @@ public final class Recipient {
         if (late.isPresent()) {
             return late.get();
         }
-        if (!paused && !judge.isStopping() && judge.crashes().holdsCalls()) {
-            watch.defer(() -> paused || judge.isStopping() || !judge.crashes().holdsCalls());
+        if (!paused && !classifier.isStopping() && classifier.crashes().isSuspectRunning()) {
+            supervision.defer(() ->
+                    paused || classifier.isStopping() || !classifier.crashes().isSuspectRunning());
             return CallVerdict.NotCalled.DEFERRED;
         }
-        CallVerdict refusal = paused ? CallVerdict.NotCalled.PAUSED : turn.enter(attempt.last());
+        CallVerdict refusal = paused
+                ? CallVerdict.NotCalled.PAUSED
+                : turn.enter(attempt.last()).orElse(null);
         if (refusal == CallVerdict.NotCalled.DEFERRED) {
-            watch.defer(() -> paused || judge.isStopping() || turn.isWaitOver());
+            supervision.defer(() -> paused || classifier.isStopping() || turn.isWaitOver());
         }
         if (refusal != null) {
-            boolean waits = refusal == CallVerdict.NotCalled.DEFERRED || refusal == CallVerdict.NotCalled.YIELDS;
-            return waits && judge.isStopping() ? CallVerdict.ABANDONED : refusal;
+            boolean waits = refusal == CallVerdict.NotCalled.DEFERRED || refusal == CallVerdict.NotCalled.HELD_BACK;
+            return waits && classifier.isStopping() ? CallVerdict.ABANDONED : refusal;
         }
         try {
             CallVerdict verdict =
-                    guarded(selection, entry, () -> callMethods(selection, route, turn, watch, lateFailure));
-            return judged(verdict, turn, entry, route, attempt);
+                    guarded(selection, progress, () -> callMethods(selection, route, turn, supervision, lateFailure));
+            return judged(verdict, turn, progress, route, attempt);
         } finally {
             turn.leave();
         }
@@ -189,31 +200,31 @@ public final class Recipient {
 
     /** An event that the guard postpones has had no call. One that it fails has had several, before the restart. */
     private CallVerdict guarded(
-            TypedConsumer.Selection selection, ConsumerProgress entry, Supplier<CallVerdict> calls) {
-        boolean quarantines = hold != null || consumer.channel().isLocal();
-        BooleanSupplier cancelled = () -> paused || judge.isStopping();
+            TypedConsumer.Selection selection, ConsumerProgress progress, Supplier<CallVerdict> calls) {
+        boolean quarantines = parking != null || consumer.channel().isLocal();
+        BooleanSupplier cancelled = () -> paused || classifier.isStopping();
         Supplier<CallVerdict> work = () -> {
-            entry.calling();
+            progress.calling();
             return calls.get();
         };
         // Every node calls a view with the same events, and would take the others' open calls for crashes.
         Optional<CallVerdict> verdict = consumer.mayBeView()
-                ? judge.crashes().unrecorded(cancelled, work)
-                : judge.crashes().run(selection.calls().get(0), quarantines, cancelled, work);
-        verdict.ifPresent(any -> entry.calling());
-        return verdict.orElse(judge.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.YIELDS);
+                ? classifier.crashes().unrecorded(cancelled, work)
+                : classifier.crashes().run(selection.calls().get(0), quarantines, cancelled, work);
+        verdict.ifPresent(any -> progress.calling());
+        return verdict.orElse(classifier.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.HELD_BACK);
     }
 
     private CallVerdict judged(
-            CallVerdict verdict, ConsumerTurn turn, ConsumerProgress entry, Route route, Attempt attempt) {
+            CallVerdict verdict, ConsumerTurn turn, ConsumerProgress progress, Route route, Attempt attempt) {
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
             return verdict;
         }
         // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
         CallVerdict judged = attempt.knownAsLast().get()
-                ? judge.afterFinalCall(failure, route)
-                : judge.afterCall(consumer, failure, route);
-        return turn.failed(judged, entry);
+                ? classifier.afterFinalCall(failure, route)
+                : classifier.afterCall(consumer, failure, route);
+        return turn.failed(judged, progress);
     }
 
     /**
@@ -222,7 +233,9 @@ public final class Recipient {
      * broker's message writes to it, and would wait for the call's lock.
      */
     private boolean isParkableDuring(int call, TypedConsumer.Selection selection) {
-        return hold != null && call < selection.keyed() && (consumer.channel().isLocal() || !consumer.rejectsGaps());
+        return parking != null
+                && call < selection.keyed()
+                && (consumer.channel().isLocal() || !consumer.rejectsGaps());
     }
 
     /** Returns the first failure, which has not been judged yet. */
@@ -230,16 +243,16 @@ public final class Recipient {
             TypedConsumer.Selection selection,
             Route route,
             ConsumerTurn turn,
-            CallSupervision watch,
+            CallSupervision supervision,
             Supplier<Optional<Failure>> lateFailure) {
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
             turn.setParkable(isParkableDuring(i, selection));
-            CallSupervision.Admission admission = watch.begin(call, turn);
+            CallSupervision.Admission admission = supervision.begin(call, turn);
             CallVerdict refusal =
                     switch (admission) {
-                        case WITHDRAWN -> CallVerdict.ABANDONED;
+                        case CANCELLED -> CallVerdict.ABANDONED;
 
                         case STILL_IN_BATCH -> CallVerdict.NotCalled.STILL_CALLED;
                         case STILL_BEHIND -> turn.behindOwnCall();
@@ -257,10 +270,10 @@ public final class Recipient {
                 // A call that was left behind may have failed just before this one was admitted.
                 Optional<Failure> late = lateFailure.get();
                 if (late.isPresent()) {
-                    return watch.end() ? late.get() : CallVerdict.ABANDONED;
+                    return supervision.end() ? late.get() : CallVerdict.ABANDONED;
                 }
                 thrown = observed(call, route.scope(), turn);
-                if (!end(call, thrown.orElse(null), turn, watch)) {
+                if (!end(call, thrown.orElse(null), turn, supervision)) {
                     return CallVerdict.ABANDONED;
                 }
             }
@@ -277,13 +290,13 @@ public final class Recipient {
     }
 
     /** Returns false if the event has gone on without this call. If it was parked meanwhile, the call's outcome still matters. */
-    private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, CallSupervision watch) {
+    private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, CallSupervision supervision) {
         if (thrown != null && turn.isLeftBehind()) {
             // Before the end, from which on the copy can be called.
-            lateFailures.add(call.event(), judge.classify(consumer.policy(), call.method(), thrown));
+            lateFailures.add(call.event(), classifier.classify(consumer.policy(), call.method(), thrown));
         }
-        boolean stillOurs = watch.end();
-        if (stillOurs || !turn.isLeftBehind() || judge.isStopping()) {
+        boolean stillOurs = supervision.end();
+        if (stillOurs || !turn.isLeftBehind() || classifier.isStopping()) {
             return stillOurs;
         }
         if (thrown == null) {
@@ -295,8 +308,8 @@ public final class Recipient {
     }
 
     /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */
-    NextAction afterOwnFailure(ConsumerProgress entry, Throwable cause) {
-        return entry.withoutParking(judge.classify(consumer.policy(), name(), cause));
+    NextAction afterOwnFailure(ConsumerProgress progress, Throwable cause) {
+        return progress.withoutParking(classifier.classify(consumer.policy(), name(), cause));
     }
 
     /** Makes one call between the observers, and returns what it has thrown. */
@@ -333,11 +346,11 @@ public final class Recipient {
         } else if (!(cause instanceof OutboxOrderException)) {
             consumer.countFailure();
         }
-        return judge.classify(consumer.policy(), name(), cause);
+        return classifier.classify(consumer.policy(), name(), cause);
     }
 
     private Failure failed(Call call, Throwable cause) {
-        Failure failure = judge.classify(consumer.policy(), call.method(), cause);
+        Failure failure = classifier.classify(consumer.policy(), call.method(), cause);
         log.failed(call, failure);
         return failure;
     }

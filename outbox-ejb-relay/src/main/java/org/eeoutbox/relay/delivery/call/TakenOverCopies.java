@@ -18,15 +18,15 @@ import org.eeoutbox.relay.engine.OvertakenException;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the order among an aggregate's copies that are parked under a consumer's present and former names. */
-record TakenOverCopies(Recipient consumer, ConsumerParking hold) {
+record TakenOverCopies(Recipient consumer, ConsumerParking parking) {
 
     private static final Duration BEHIND_OTHER_NAME = Duration.ofSeconds(2);
 
     /** Null if the copy is on another channel than those of the former names. */
     @Nullable
     FormerQueue queueOf(OutboxEvent copy) {
-        return hold.former().stream()
-                .filter(each -> each.hold().channel().equals(copy.channel()))
+        return parking.former().stream()
+                .filter(each -> each.parking().channel().equals(copy.channel()))
                 .findFirst()
                 .orElse(null);
     }
@@ -60,20 +60,20 @@ record TakenOverCopies(Recipient consumer, ConsumerParking hold) {
 
     /** Where the events do not show their order, a former name's copies come before those of the present one. */
     private boolean followsAnother(@Nullable FormerQueue own, Route route, Route.Queue queue, EventOrder copy) {
-        for (FormerQueue other : hold.former()) {
+        for (FormerQueue other : parking.former()) {
             EventOrder next =
                     other.equals(own) ? null : other.next(route, queue).orElse(null);
             if (next != null && (own == null ? !copy.arrivedBefore(next) : next.arrivedBefore(copy))) {
                 return true;
             }
         }
-        return own != null && hold.first(queue).stream().anyMatch(next -> next.arrivedBefore(copy));
+        return own != null && parking.first(queue).stream().anyMatch(next -> next.arrivedBefore(copy));
     }
 
     /** Beans that had a name each are one consumer now, and a copy that only kept the order for one must not reach the other. */
     private boolean wasTakenByItself(OutboxMessage copy) {
         String taker = copy.headers().get(ParkedCopy.TAKEN_BY);
-        List<FormerQueue> former = hold.former();
+        List<FormerQueue> former = parking.former();
         return consumer.name().equals(taker)
                 || former.stream().anyMatch(each -> each.name().equals(taker));
     }

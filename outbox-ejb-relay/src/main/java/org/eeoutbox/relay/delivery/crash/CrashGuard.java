@@ -64,7 +64,7 @@ public final class CrashGuard {
     }
 
     /** Whether a call runs alone. Others should then wait without a thread, or they would count as slow. Does not block. */
-    public boolean holdsCalls() {
+    public boolean isSuspectRunning() {
         return calls.isHeld();
     }
 

@@ -22,18 +22,18 @@ final class ExclusiveCalls {
     static final class Ticket {
         private final boolean alone;
         private final Runnable acquired;
-        private final Runnable overtaken;
+        private final Runnable expired;
 
         /**
          * The actions are only for a call that runs alone.
          *
          * @param acquired runs when the other calls begin to wait
-         * @param overtaken runs before another call begins beside it, and may block
+         * @param expired runs before another call begins beside it, and may block
          */
-        Ticket(boolean alone, Runnable acquired, Runnable overtaken) {
+        Ticket(boolean alone, Runnable acquired, Runnable expired) {
             this.alone = alone;
             this.acquired = acquired;
-            this.overtaken = overtaken;
+            this.expired = expired;
         }
     }
 
@@ -71,7 +71,7 @@ final class ExclusiveCalls {
             exclusive = ticket;
             exclusiveSince = now;
             ticket.acquired.run();
-            if (!await(() -> runningSince.keySet().stream().allMatch(this::isOverdue), cancelled)) {
+            if (!await(() -> runningSince.keySet().stream().allMatch(this::hasExpired), cancelled)) {
                 return false;
             }
             heldUntil = clock.getAsLong() + LONGEST_HOLD.toNanos();
@@ -103,14 +103,14 @@ final class ExclusiveCalls {
     /** First takes the lock from an exclusive call that is overdue. */
     private boolean isShared() {
         Ticket holder = exclusive;
-        if (holder != null && isOverdue(holder)) {
-            holder.overtaken.run();
+        if (holder != null && hasExpired(holder)) {
+            holder.expired.run();
             leave(holder);
         }
         return exclusive == null;
     }
 
-    private boolean isOverdue(Ticket ticket) {
+    private boolean hasExpired(Ticket ticket) {
         Long since = runningSince.get(ticket);
         return since != null && clock.getAsLong() - since >= LONGEST_HOLD.toNanos();
     }

@@ -21,9 +21,9 @@ public final class CallAdmission {
         /** The event is parked without a call. */
         PARK,
         /** It is next, and keeps further events from being read. */
-        WAIT,
+        DEFER,
         /** It waits, and lets first calls pass. */
-        YIELD,
+        HOLD_BACK,
         /** It waits in the database, where it is not in the way of other tenants. */
         POSTPONE,
         CIRCUIT_OPEN,
@@ -59,14 +59,14 @@ public final class CallAdmission {
             return Answer.PARK;
         }
         if (turn.lastAttempt && turn.consumer.isUndecided(subject.tenant())) {
-            return Answer.YIELD;
+            return Answer.HOLD_BACK;
         }
         if (subject.isRetry() && history != null) {
             if (state == ConsumerState.OPEN && !history.breaker.mayProbe(subject.row(), now)) {
                 return Answer.CIRCUIT_OPEN;
             }
             if (now - history.retriesPausedUntil < 0) {
-                return Answer.YIELD;
+                return Answer.HOLD_BACK;
             }
         }
         return running.size() < limits.concurrency() ? Answer.BEGIN : besideOtherCalls(turn, now);
@@ -76,18 +76,18 @@ public final class CallAdmission {
         List<ConsumerTurn> own = select(running, call -> call.consumer.equals(turn.consumer));
         List<ConsumerTurn> alike = select(own, turn::isLike);
         List<ConsumerTurn> young = select(own, call -> turn.sharesHistoryWith(call) && !call.isSlow(now));
-        boolean expectedSlow = alike.stream().anyMatch(call -> call.apart || call.isSlow(now));
+        boolean expectedSlow = alike.stream().anyMatch(call -> call.onDedicatedThread || call.isSlow(now));
         if (own.size() >= limits.mostCalls() - (expectedSlow ? limits.concurrency() : 0)
                 || backsOff(turn, alike, now)) {
             return refuse(turn, /* briefly= */ false);
         }
         if (young.size() >= limits.concurrency()) {
-            boolean behindRetries = young.stream().anyMatch(call -> call.apart && call.subject.isRetry());
+            boolean behindRetries = young.stream().anyMatch(call -> call.onDedicatedThread && call.subject.isRetry());
             return refuse(turn, turn.subject.isCopy() || !behindRetries);
         }
         boolean probablySound = alike.isEmpty()
                 || (!turn.subject.isRetry()
-                        && own.stream().anyMatch(call -> call.overtaken && turn.sharesHistoryWith(call)));
+                        && own.stream().anyMatch(call -> call.besideQuickSuccess && turn.sharesHistoryWith(call)));
         Room room = needsPool(turn.consumer, now) && turn.subject.usesDefaultPool()
                 ? pool.room(!probablySound)
                 : Room.ENOUGH;
@@ -135,12 +135,12 @@ public final class CallAdmission {
             }
         }
         if (briefly && !(subject.hasTenant() && state.parksEvents())) {
-            return Answer.WAIT;
+            return Answer.DEFER;
         }
         if (subject.isRetry()) {
-            return Answer.YIELD;
+            return Answer.HOLD_BACK;
         }
-        return subject.hasTenant() ? Answer.POSTPONE : Answer.WAIT;
+        return subject.hasTenant() ? Answer.POSTPONE : Answer.DEFER;
     }
 
     /** If the answer is to begin, {@link #leave} must follow. Blocks while the pool is counted. */
@@ -184,7 +184,7 @@ public final class CallAdmission {
         long now = clock.getAsLong();
         for (ConsumerTurn call : running) {
             call.precedesSuccess |= success.isLike(call);
-            call.overtaken |= success.sharesHistoryWith(call) && call.isSlow(now) && !success.isSlow(now);
+            call.besideQuickSuccess |= success.sharesHistoryWith(call) && call.isSlow(now) && !success.isSlow(now);
         }
     }
 
@@ -202,10 +202,10 @@ public final class CallAdmission {
                 select(running, call -> call.stuck || now - call.startedAt >= CallHistory.MEMORY_NANOS);
         List<ConsumerTurn> own = select(running, call -> call.consumer.equals(consumer));
         int ownLost = select(own, lost::contains).size();
-        boolean noThread =
-                ownLost >= threads || select(lost, call -> !call.apart).size() >= threads;
-        boolean probablySound =
-                own.stream().anyMatch(call -> call.overtaken) || own.stream().allMatch(call -> call.subject.isRetry());
+        boolean noThread = ownLost >= threads
+                || select(lost, call -> !call.onDedicatedThread).size() >= threads;
+        boolean probablySound = own.stream().anyMatch(call -> call.besideQuickSuccess)
+                || own.stream().allMatch(call -> call.subject.isRetry());
         boolean noConnection = pool.isShort(!probablySound) && needsPool(consumer, now);
         return noThread || (ownLost == own.size() && noConnection) ? ownLost : 0;
     }

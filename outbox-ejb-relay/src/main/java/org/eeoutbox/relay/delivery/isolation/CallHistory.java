@@ -15,16 +15,16 @@ final class CallHistory {
     static final long SLOW_FAILURE_NANOS = Duration.ofMillis(100).toNanos();
 
     /** Slow failures are a stall once they have taken so long in all. One failure in a JVM that is loading classes takes less. */
-    static final long STALL_NANOS = Duration.ofSeconds(1).toNanos();
+    static final long SLOWDOWN_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final long FIRST_HOLD_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long FIRST_RELAPSE_NANOS = Duration.ofSeconds(10).toNanos();
 
     final OutageBreaker breaker = new OutageBreaker();
 
     long touchedAt;
 
     /** Whether first calls have stalled since the last success. */
-    boolean stalled;
+    boolean slowedDown;
 
     /** How long a call may take before it stalls, if the last calls were slow and have succeeded; otherwise zero. */
     long toleratedNanos;
@@ -44,8 +44,8 @@ final class CallHistory {
     boolean loggedAsOpen;
 
     private ConsumerState state = ConsumerState.HEALTHY;
-    private @Nullable Long heldUntil;
-    private long holdNanos;
+    private @Nullable Long divertedUntil;
+    private long minDiversionNanos;
 
     CallHistory(long now) {
         touchedAt = now;
@@ -53,7 +53,7 @@ final class CallHistory {
     }
 
     ConsumerState state(long now) {
-        if (state == ConsumerState.DIVERTED && !stalled && now - requireNonNull(heldUntil) >= 0) {
+        if (state == ConsumerState.DIVERTED && !slowedDown && now - requireNonNull(divertedUntil) >= 0) {
             signal(Signal.RECOVERY);
         }
         return state;
@@ -64,17 +64,17 @@ final class CallHistory {
     }
 
     /** Each relapse lasts longer, or a consumer that fails for half of its events would delay the others at every other call. */
-    void stall(long now) {
-        if (heldUntil != null && !state(now).parksEvents()) {
-            holdNanos = Math.min(MEMORY_NANOS / 2, Math.max(FIRST_HOLD_NANOS, 2 * holdNanos));
+    void noteSlowdown(long now) {
+        if (divertedUntil != null && !state(now).parksEvents()) {
+            minDiversionNanos = Math.min(MEMORY_NANOS / 2, Math.max(FIRST_RELAPSE_NANOS, 2 * minDiversionNanos));
         }
-        heldUntil = now + holdNanos;
-        stalled = true;
-        signal(Signal.STALL);
+        divertedUntil = now + minDiversionNanos;
+        slowedDown = true;
+        signal(Signal.SLOWDOWN);
     }
 
     void success(boolean retry, long now) {
-        stalled = false;
+        slowedDown = false;
         failedNanos = 0;
         if (retry) {
             retriedNanos = 0;

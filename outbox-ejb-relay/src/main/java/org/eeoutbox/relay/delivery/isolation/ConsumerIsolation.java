@@ -39,7 +39,7 @@ public final class ConsumerIsolation {
     private final Map<String, CallHistory> histories = new LinkedHashMap<>();
 
     // The first tenants that have stalled or failed since the consumer's last success.
-    private final Set<String> stalledTenants = new HashSet<>();
+    private final Set<String> slowedTenants = new HashSet<>();
     private final Set<String> failedTenants = new HashSet<>();
 
     private @Nullable Long succeededAt;
@@ -69,7 +69,7 @@ public final class ConsumerIsolation {
 
     /** Whether it is diverted for any tenant. */
     public boolean isDiverted() {
-        return hasHistory(history -> history.stalled || history.state(now()) == ConsumerState.DIVERTED);
+        return hasHistory(history -> history.slowedDown || history.state(now()) == ConsumerState.DIVERTED);
     }
 
     /** Whether its circuit breaker is open for any tenant. */
@@ -91,7 +91,7 @@ public final class ConsumerIsolation {
     ConsumerState state(String tenant) {
         CallHistory history = find(tenant);
         ConsumerState own = history == null ? ConsumerState.HEALTHY : history.state(now());
-        return stalledTenants.size() > 1 ? own.after(Signal.STALL) : own;
+        return slowedTenants.size() > 1 ? own.after(Signal.SLOWDOWN) : own;
     }
 
     boolean hasSucceededSince(long time) {
@@ -135,7 +135,7 @@ public final class ConsumerIsolation {
     }
 
     /** Whether a call that has run for so long counts as hanging. */
-    boolean isOverdue(String tenant, long nanos) {
+    boolean isHanging(String tenant, long nanos) {
         CallHistory history = find(tenant);
         long usual = Math.max(limits.slowAfter().toNanos(), history == null ? 0 : history.toleratedNanos);
         return limits.diverts()
@@ -150,28 +150,28 @@ public final class ConsumerIsolation {
         }
         CallHistory history = find(subject.tenant());
         boolean quick = Math.max(nanos, lastSuccessNanos) < QUICK_NANOS;
-        return (history != null && history.stalled) || (!quick && (subject.isCopy() || state.parksEvents()));
+        return (history != null && history.slowedDown) || (!quick && (subject.isCopy() || state.parksEvents()));
     }
 
-    void stall(CallSubject subject, String what, long nanos) {
+    void noteSlowdown(CallSubject subject, String what, long nanos) {
         CallHistory history = touch(subject.tenant());
         if (subject.isRetry()) {
-            history.signal(Signal.RETRY_STALL);
+            history.signal(Signal.RETRY_SLOWDOWN);
         } else if (limits.diverts()) {
-            history.stall(now());
-            add(stalledTenants, subject.tenant());
+            history.noteSlowdown(now());
+            add(slowedTenants, subject.tenant());
             history.loggedAsDiverted = history.loggedAsDiverted || log.diverted(subject.tenant(), what, nanos);
         }
     }
 
     void succeeded(CallSubject subject, long nanos) {
         String tenant = subject.tenant();
-        boolean tooSlow = settings.parkSlowerThan().isPresent() && isOverdue(tenant, nanos);
+        boolean tooSlow = settings.parkSlowerThan().isPresent() && isHanging(tenant, nanos);
         boolean tolerated =
                 limits.diverts() && !tooSlow && nanos >= limits.slowAfter().toNanos();
         succeededAt = now();
         lastSuccessNanos = nanos;
-        stalledTenants.clear();
+        slowedTenants.clear();
         failedTenants.clear();
         CallHistory history = tooSlow || tolerated ? touch(tenant) : find(tenant);
         if (history == null) {
@@ -183,7 +183,7 @@ public final class ConsumerIsolation {
         }
         history.success(subject.isRetry(), now());
         if (tooSlow) {
-            stall(subject.as(CallSubject.Kind.EVENT), "a call has taken", nanos);
+            noteSlowdown(subject.as(CallSubject.Kind.EVENT), "a call has taken", nanos);
         }
         // Calls that have hung also succeed when their service comes back, but quick ones follow them.
         history.toleratedNanos = tolerated ? Math.max(history.toleratedNanos, 2 * nanos) : 0;
@@ -200,8 +200,8 @@ public final class ConsumerIsolation {
         }
         CallHistory history = touch(subject.tenant());
         long sum = subject.isRetry() ? (history.retriedNanos += nanos) : (history.failedNanos += nanos);
-        if (sum >= CallHistory.STALL_NANOS || isOverdue(subject.tenant(), nanos)) {
-            stall(subject, "a call has failed after", nanos);
+        if (sum >= CallHistory.SLOWDOWN_NANOS || isHanging(subject.tenant(), nanos)) {
+            noteSlowdown(subject, "a call has failed after", nanos);
             if (subject.isRetry()) {
                 history.retriedNanos = 0;
                 history.retriesPausedUntil =
@@ -244,7 +244,7 @@ public final class ConsumerIsolation {
             oldestFirst.remove();
         }
         if (histories.isEmpty()) {
-            stalledTenants.clear();
+            slowedTenants.clear();
             failedTenants.clear();
         }
         CallHistory history = histories.get(tenant);

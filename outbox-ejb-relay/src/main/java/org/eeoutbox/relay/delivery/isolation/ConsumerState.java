@@ -13,9 +13,9 @@ enum ConsumerState {
 
     enum Signal {
         /** First calls hang, or fail slowly. */
-        STALL,
+        SLOWDOWN,
         /** Retries do, which says nothing about new events. */
-        RETRY_STALL,
+        RETRY_SLOWDOWN,
         /** More than a few aggregates have failed, with no success in between. */
         OUTAGE,
         /** A call has succeeded, and a repeated diversion has lasted for its minimum time. */
@@ -26,8 +26,8 @@ enum ConsumerState {
 
     ConsumerState after(Signal signal) {
         return switch (signal) {
-            case STALL -> this == OPEN ? OPEN : DIVERTED;
-            case RETRY_STALL -> this == HEALTHY ? WATCHED : this;
+            case SLOWDOWN -> this == OPEN ? OPEN : DIVERTED;
+            case RETRY_SLOWDOWN -> this == HEALTHY ? WATCHED : this;
             case OUTAGE -> OPEN;
             case RECOVERY -> this == HEALTHY ? HEALTHY : WATCHED;
             case IDLE -> this == OPEN ? OPEN : HEALTHY;

@@ -4,6 +4,7 @@ import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.DIVERTED_CO
 import static org.eeoutbox.relay.delivery.isolation.CallSubject.Kind.EVENT;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission.Answer;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
@@ -11,7 +12,6 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One consumer's turn at one event or batch. It asks the {@link CallAdmission} whether the calls take place, and tells the {@link
@@ -28,9 +28,9 @@ public final class ConsumerTurn implements CallTerms {
     boolean lastAttempt;
     boolean probesDirectly;
     boolean precedesSuccess;
-    boolean overtaken;
+    boolean besideQuickSuccess;
     boolean inReserve;
-    boolean apart;
+    boolean onDedicatedThread;
 
     volatile boolean stuck;
     private volatile boolean hangs;
@@ -68,32 +68,33 @@ public final class ConsumerTurn implements CallTerms {
     /** Whether the relay should leave a retry's row as it is. In an outage, a tenant's rows would hide those of the others. */
     public boolean isHeldBack() {
         Answer answer = admission.decide(this);
-        return answer == Answer.YIELD || (answer == Answer.CIRCUIT_OPEN && !subject.hasTenant());
+        return answer == Answer.HOLD_BACK || (answer == Answer.CIRCUIT_OPEN && !subject.hasTenant());
     }
 
-    /** Returns why the consumer is not called. If that is null, {@link #leave} must follow. May block. */
-    public @Nullable CallVerdict enter(boolean last) {
+    /** Returns why the consumer is not called. If that is empty, {@link #leave} must follow. May block. */
+    public Optional<CallVerdict> enter(boolean last) {
         lastAttempt = last && subject.isCopy();
         return switch (admission.enter(this)) {
-            case BEGIN -> null;
-            case PARK -> CallVerdict.NotCalled.DIVERTED;
-            case WAIT, UNKNOWN -> CallVerdict.NotCalled.DEFERRED;
-            case YIELD -> CallVerdict.NotCalled.YIELDS;
-            case CIRCUIT_OPEN -> postponed(Kind.CIRCUIT_OPEN, consumer.log.consumer(), new CircuitOpenException());
+            case BEGIN -> Optional.empty();
+            case PARK -> Optional.of(CallVerdict.NotCalled.DIVERTED);
+            case DEFER, UNKNOWN -> Optional.of(CallVerdict.NotCalled.DEFERRED);
+            case HOLD_BACK -> Optional.of(CallVerdict.NotCalled.HELD_BACK);
+            case CIRCUIT_OPEN ->
+                Optional.of(postponed(Kind.CIRCUIT_OPEN, consumer.log.consumer(), new CircuitOpenException()));
             case POSTPONE -> {
                 String reason = "The tenant " + TenantException.quote(subject.tenant())
                         + " gets no further call until slow calls return.";
-                yield postponed(
+                yield Optional.of(postponed(
                         Kind.TENANT_UNAVAILABLE,
                         consumer.log.consumer(),
-                        TenantException.unavailable(reason, null, Duration.ZERO));
+                        TenantException.unavailable(reason, null, Duration.ZERO)));
             }
         };
     }
 
     /** Whether a turn that was deferred would now get another answer. */
     public boolean isWaitOver() {
-        return admission.decide(this) != Answer.WAIT;
+        return admission.decide(this) != Answer.DEFER;
     }
 
     public void leave() {
@@ -159,10 +160,10 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     /** Notes a failure, and returns its verdict, or one that uses no attempt. */
-    public CallVerdict failed(CallVerdict verdict, ConsumerProgress entry) {
+    public CallVerdict failed(CallVerdict verdict, ConsumerProgress progress) {
         Failure failure = CallVerdict.failureOf(verdict).orElseThrow();
-        boolean open = failed(failure.kind(), entry.hasUsedAttempts());
-        if (failure.kind() != Kind.FAILED || !entry.isExcused(open)) {
+        boolean open = failed(failure.kind(), progress.hasUsedAttempts());
+        if (failure.kind() != Kind.FAILED || !progress.isExcused(open)) {
             return verdict;
         }
         return subject.kind() == DIVERTED_COPY && !open
@@ -176,17 +177,17 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     @Override
-    public boolean runsApart(long elapsedNanos) {
+    public boolean needsDedicatedThread(long elapsedNanos) {
         synchronized (admission) {
-            if (!hangs && consumer.isOverdue(subject.tenant(), elapsedNanos)) {
+            if (!hangs && consumer.isHanging(subject.tenant(), elapsedNanos)) {
                 hangs = true;
-                consumer.stall(subject, "a call has been running for", elapsedNanos);
+                consumer.noteSlowdown(subject, "a call has been running for", elapsedNanos);
             }
-            apart = apart || hangs || consumer.expectsSlowCall(subject, elapsedNanos);
-            if (apart || isSlow(startedAt + elapsedNanos)) {
+            onDedicatedThread = onDedicatedThread || hangs || consumer.expectsSlowCall(subject, elapsedNanos);
+            if (onDedicatedThread || isSlow(startedAt + elapsedNanos)) {
                 admission.reserve(this);
             }
-            return apart;
+            return onDedicatedThread;
         }
     }
 
@@ -196,7 +197,7 @@ public final class ConsumerTurn implements CallTerms {
     }
 
     @Override
-    public void withdrawn() {
+    public void cancelled() {
         mayBeLeftBehind = false;
     }
 }

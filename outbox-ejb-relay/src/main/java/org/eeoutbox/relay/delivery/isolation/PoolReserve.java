@@ -82,23 +82,23 @@ public final class PoolReserve {
     }
 
     /** A call that is not expected to be slow may use half of the reserve. Does not block. */
-    synchronized Room room(boolean expectedSlow) {
+    synchronized Room room(boolean keepWholeReserve) {
         if (last.validNanos() == 0 || clock.getAsLong() - last.at() >= last.validNanos()) {
             return Room.UNKNOWN;
         }
-        if (fits(expectedSlow)) {
+        if (fits(keepWholeReserve)) {
             return Room.ENOUGH;
         }
         return last.misses() > 0 ? Room.NONE : Room.UNKNOWN;
     }
 
     /** Whether the counts keep finding too few connections for a further call. Does not block. */
-    synchronized boolean isShort(boolean expectedSlow) {
-        return last.misses() >= MISSES_OF_A_SHORTAGE && !fits(expectedSlow);
+    synchronized boolean isShort(boolean keepWholeReserve) {
+        return last.misses() >= MISSES_OF_A_SHORTAGE && !fits(keepWholeReserve);
     }
 
-    private boolean fits(boolean expectedSlow) {
-        return last.available() - calls > (expectedSlow ? reserve() : reserve() / 2);
+    private boolean fits(boolean keepWholeReserve) {
+        return last.available() - calls > (keepWholeReserve ? reserve() : reserve() / 2);
     }
 
     private int reserve() {
@@ -111,7 +111,7 @@ public final class PoolReserve {
             int before;
             int wanted;
             synchronized (this) {
-                if (room(/* expectedSlow= */ true) != Room.UNKNOWN) {
+                if (room(/* keepWholeReserve= */ true) != Room.UNKNOWN) {
                     return;
                 }
                 before = calls;

@@ -29,7 +29,7 @@ final class DeliveredAhead {
 
     /** Remembers which consumers are done with an event. */
     void put(UUID event, Delivery delivery) {
-        List<String> done = delivery.entries().stream()
+        List<String> done = delivery.progressOfConsumers().stream()
                 .filter(ConsumerProgress::isDone)
                 .map(ConsumerProgress::consumer)
                 .toList();

@@ -132,7 +132,7 @@ final class LocalClaim implements Destination.Sends {
         Link link = requireNonNull(links.get(id));
         List<String> done = ahead.take(id);
         if (link.row.isUntried()) {
-            done.forEach(consumer -> link.delivery().entry(consumer).after(CallVerdict.DONE));
+            done.forEach(consumer -> link.delivery().progressOf(consumer).after(CallVerdict.DONE));
         }
         if (link.delivery().isDelivered()) {
             result.accept(SendResult.ACKED);

@@ -171,7 +171,7 @@ public final class LocalDestination implements Destination {
     @Override
     public boolean isBackedUp() {
         boolean ofCopies = !shared.consumers().batches();
-        return shared.source().hasDeferredJobs() || (ofCopies && callsApart() > 0);
+        return shared.source().hasDeferredJobs() || (ofCopies && callsOnDedicatedThreads() > 0);
     }
 
     @Override
@@ -180,8 +180,8 @@ public final class LocalDestination implements Destination {
     }
 
     @Override
-    public int callsApart() {
-        return shared.scheduler().callsApart();
+    public int callsOnDedicatedThreads() {
+        return shared.scheduler().callsOnDedicatedThreads();
     }
 
     @Override

@@ -33,13 +33,13 @@ final class RowTask implements BatchableTask, StoreGate.Task {
     }
 
     @Override
-    public DeliveryJob.Next run(CallSupervision watch) {
+    public DeliveryJob.Next run(CallSupervision supervision) {
         link.recordSuccessors(ahead);
         TenantException reason = refusal;
         if (reason != null) {
             return finish(new Decided(Decided.Kind.WAIT, link.row.event().channel(), reason, reason.retryAfter()));
         }
-        NextAction action = delivery.run(watch);
+        NextAction action = delivery.run(supervision);
         return action.is(NextAction.Type.POSTPONE)
                 ? DeliveryJob.Next.retryAfter(action.delay().toNanos())
                 : finish(action.toResult());
@@ -60,7 +60,7 @@ final class RowTask implements BatchableTask, StoreGate.Task {
     }
 
     @Override
-    public boolean setAside(TenantException reason) {
+    public boolean postpone(TenantException reason) {
         refusal = reason;
         return true;
     }

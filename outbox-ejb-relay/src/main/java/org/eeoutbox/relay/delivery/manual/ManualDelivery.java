@@ -51,13 +51,14 @@ public final class ManualDelivery {
     /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
     public ManualDelivery(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
         Routes routes = new Routes(registry, parking, true, System::nanoTime);
-        CallFailureClassifier judge = new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
+        CallFailureClassifier classifier =
+                new CallFailureClassifier(registry, routes, () -> false, /* repeats= */ false);
         this.store = routes.defaultStore();
         for (ConsumerChannel channel : registry.channels()) {
             ChannelDeliveries events = new ChannelDeliveries(
                     channel,
                     routes,
-                    judge,
+                    classifier,
                     List.of(),
                     parks ? (name, shard) -> {} : null,
                     CallAdmission.unlimited(System::nanoTime),

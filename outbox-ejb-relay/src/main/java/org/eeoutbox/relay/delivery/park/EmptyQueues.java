@@ -19,7 +19,7 @@ import org.eeoutbox.relay.delivery.route.Route;
  */
 public final class EmptyQueues {
 
-    private record Question(ConsumerParking hold, String store) {}
+    private record Question(ConsumerParking parking, String store) {}
 
     private record Queue(Question question, Aggregate aggregate) {}
 
@@ -29,7 +29,7 @@ public final class EmptyQueues {
     private final Map<Question, Set<Aggregate>> known = new HashMap<>();
 
     public EmptyQueues(Supplier<Set<Aggregate>> aggregates) {
-        this(aggregates, (hold, queue) -> false);
+        this(aggregates, (parking, queue) -> false);
     }
 
     public EmptyQueues(
@@ -44,25 +44,25 @@ public final class EmptyQueues {
     }
 
     /** False if it is not known. A question that fails is not asked again. */
-    synchronized boolean contains(ConsumerParking hold, Route.Queue queue) {
-        Question question = new Question(hold, queue.store().name());
+    synchronized boolean contains(ConsumerParking parking, Route.Queue queue) {
+        Question question = new Question(parking, queue.store().name());
         if (forgotten.contains(new Queue(question, queue.aggregate()))) {
             return false;
         }
-        if (emptyWhenClaimed.test(hold, queue)) {
+        if (emptyWhenClaimed.test(parking, queue)) {
             return true;
         }
         Set<Aggregate> empty = known.get(question);
         if (empty == null) {
             empty = new HashSet<>();
             known.put(question, empty);
-            empty.addAll(hold.withoutQueue(queue.store(), aggregates.get()));
+            empty.addAll(parking.withoutQueue(queue.store(), aggregates.get()));
         }
         return empty.contains(queue.aggregate());
     }
 
     /** One of the aggregate's events may be about to be parked. */
-    public synchronized void forget(ConsumerParking hold, Route.Queue queue) {
-        forgotten.add(new Queue(new Question(hold, queue.store().name()), queue.aggregate()));
+    public synchronized void forget(ConsumerParking parking, Route.Queue queue) {
+        forgotten.add(new Queue(new Question(parking, queue.store().name()), queue.aggregate()));
     }
 }

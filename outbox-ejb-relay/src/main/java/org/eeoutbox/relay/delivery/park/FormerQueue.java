@@ -35,7 +35,7 @@ public final class FormerQueue {
 
     private final TypedConsumer consumer;
     private final String name;
-    private final ConsumerParking hold;
+    private final ConsumerParking consumerParking;
     private final LongSupplier clock;
     private final AtomicLong refreshAt;
 
@@ -51,7 +51,7 @@ public final class FormerQueue {
         this.clock = nanoClock;
         this.refreshAt = new AtomicLong(nanoClock.getAsLong());
         // This node parks there only while its relay leaves the channel alone.
-        this.hold = new ConsumerParking(consumer, name, (store, shard) -> {}, nanoClock);
+        this.consumerParking = new ConsumerParking(consumer, name, (store, shard) -> {}, nanoClock);
     }
 
     static List<FormerQueue> of(TypedConsumer consumer, LongSupplier nanoClock) {
@@ -64,8 +64,8 @@ public final class FormerQueue {
         return name;
     }
 
-    public ConsumerParking hold() {
-        return hold;
+    public ConsumerParking parking() {
+        return consumerParking;
     }
 
     /** Whether a deployment has the name, or that is not known yet. */
@@ -82,7 +82,7 @@ public final class FormerQueue {
         }
         try {
             boolean wasInUse = inUse;
-            inUse = store.parking().get().isOffered(hold.channel());
+            inUse = store.parking().get().isOffered(consumerParking.channel());
             hasCopies.values().removeIf(found -> found || inUse || wasInUse);
             ConsumerLog state = inUse ? ConsumerLog.FORMER_NAME_IN_USE : ConsumerLog.TAKES_OVER;
             if (!logged.equals(Optional.of(state)) && hasCopies(store)) {
@@ -98,7 +98,7 @@ public final class FormerQueue {
     private boolean hasCopies(StoreHandle store) {
         Boolean found = hasCopies.get(store.name());
         if (found == null) {
-            found = store.parking().get().hasCopies(hold.channel());
+            found = store.parking().get().hasCopies(consumerParking.channel());
             hasCopies.put(store.name(), found);
         }
         return found;
@@ -109,7 +109,7 @@ public final class FormerQueue {
     }
 
     boolean isClear(Route.Queue queue, EmptyQueues queues) {
-        return !mayHaveCopies(queue.store()) || queues.contains(hold, queue);
+        return !mayHaveCopies(queue.store()) || queues.contains(consumerParking, queue);
     }
 
     /** The first of an aggregate's copies that is still to take effect in its turn. */
@@ -153,7 +153,7 @@ public final class FormerQueue {
 
     private List<EventOrder> copies(Route.Queue queue) {
         Parking parking = queue.store().parking().get();
-        return parking.first(hold.key(queue.aggregate()), MAX_COMPARED);
+        return parking.first(consumerParking.key(queue.aggregate()), MAX_COMPARED);
     }
 
     private boolean isForOwnMethod(EventOrder copy) {

@@ -34,7 +34,7 @@ public final class StoreGate implements JobGate {
         StoreAffinity affinity();
 
         /** Makes the next run set the event aside without a call, if its source can keep it outside the scheduler. */
-        default boolean setAside(TenantException reason) {
+        default boolean postpone(TenantException reason) {
             return false;
         }
 
@@ -89,7 +89,7 @@ public final class StoreGate implements JobGate {
     }
 
     @Override
-    public synchronized void movedApart(DeliveryJob.Task task, boolean wasSlow) {
+    public synchronized void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {
         doubt(task);
     }
 
@@ -136,7 +136,7 @@ public final class StoreGate implements JobGate {
         }
 
         @Override
-        public DeliveryJob.Next run(CallSupervision watch) {
+        public DeliveryJob.Next run(CallSupervision supervision) {
             if (isBackOrGone()) {
                 trust(store);
                 if (logged) {

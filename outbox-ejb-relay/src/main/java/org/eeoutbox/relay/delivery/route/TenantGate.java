@@ -37,7 +37,7 @@ public final class TenantGate implements JobGate {
         /** Until a running call ends or becomes slow. */
         WAIT,
         /** Until slow calls return, which may be never. */
-        CROWDED
+        AT_LIMIT
     }
 
     /** A job that has a thread. Its owner is its tenant's name, or else the task itself, as for a probe. */
@@ -72,7 +72,7 @@ public final class TenantGate implements JobGate {
     private final Map<Object, JobSource> refused = new HashMap<>();
 
     /** Those of them whose jobs have been offered to be set aside. What remains of these waits in memory. */
-    private final Set<Object> crowded = new HashSet<>();
+    private final Set<Object> atLimit = new HashSet<>();
 
     /** A job must pass {@code stores} first. */
     public TenantGate(JobGate stores, ConsumerSettings settings, int concurrency, LongSupplier nanoClock) {
@@ -95,7 +95,7 @@ public final class TenantGate implements JobGate {
             running.add(new Running(task, owner, clock.getAsLong()));
             return true;
         }
-        if (answer == Answer.CROWDED && setAside(task, (String) owner)) {
+        if (answer == Answer.AT_LIMIT && postpone(task, (String) owner)) {
             return true;
         }
         refused.put(owner, source);
@@ -114,7 +114,7 @@ public final class TenantGate implements JobGate {
         long slowRuns = count(run -> run.slow);
         if (slow.contains(owner)) {
             if (count(run -> run.slow && slow.contains(run.owner)) >= slowShare) {
-                return Answer.CROWDED;
+                return Answer.AT_LIMIT;
             }
             return startIf(count(run -> slow.contains(run.owner)) < slowShare && leavesLastThread());
         }
@@ -123,7 +123,7 @@ public final class TenantGate implements JobGate {
             return startIf(2 * own < threads - slowRuns);
         }
         if (owner instanceof String && !healthy.isEmpty() && slowRuns >= threads - 1) {
-            return Answer.CROWDED;
+            return Answer.AT_LIMIT;
         }
         return startIf(own == 0 && leavesLastThread());
     }
@@ -141,7 +141,7 @@ public final class TenantGate implements JobGate {
     }
 
     /** A row that stayed in the scheduler would keep its place in the relay's window, which the other tenants of its store need. */
-    private boolean setAside(DeliveryJob.Task task, String tenant) {
+    private boolean postpone(DeliveryJob.Task task, String tenant) {
         ConsumerLog.TENANT_CROWDED.limited(
                 limiter,
                 tenant,
@@ -153,7 +153,7 @@ public final class TenantGate implements JobGate {
                 .max()
                 .orElse(0);
         String reason = "The tenant " + TenantException.quote(tenant) + " gets no thread until slow calls return.";
-        return ((StoreGate.Task) task).setAside(TenantException.unavailable(reason, null, Duration.ofNanos(longest)));
+        return ((StoreGate.Task) task).postpone(TenantException.unavailable(reason, null, Duration.ofNanos(longest)));
     }
 
     @Override
@@ -168,8 +168,8 @@ public final class TenantGate implements JobGate {
 
     /** Such a run must not count against its tenant, whose other consumers still have to be called. */
     @Override
-    public void movedApart(DeliveryJob.Task task, boolean wasSlow) {
-        stores.movedApart(task, wasSlow);
+    public void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {
+        stores.movedToDedicatedThread(task, wasSlow);
         running.stream()
                 .filter(run -> run.task.equals(task) && run.slow == wasSlow)
                 .findFirst()
@@ -205,9 +205,9 @@ public final class TenantGate implements JobGate {
         released.keySet().removeIf(owner -> switch (answer(owner)) {
             case START -> false;
             case WAIT -> true;
-            case CROWDED -> !crowded.add(owner);
+            case AT_LIMIT -> !atLimit.add(owner);
         });
-        crowded.removeIf(owner -> answer(owner) != Answer.CROWDED);
+        atLimit.removeIf(owner -> answer(owner) != Answer.AT_LIMIT);
         refused.keySet().removeAll(released.keySet());
         released.values().stream()
                 .findAny()

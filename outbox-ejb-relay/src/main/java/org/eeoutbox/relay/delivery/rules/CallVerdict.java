@@ -41,7 +41,7 @@ public sealed interface CallVerdict {
         /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */
         DIVERTED,
         /** A retry has to let first calls pass, or would be the last attempt while the circuit breaker may be about to open. Or a call has to run alone, and cannot yet. */
-        YIELDS,
+        HELD_BACK,
         /** The consumer cannot take another call yet, and the scheduler knows when it can. */
         DEFERRED
     }

@@ -20,7 +20,7 @@ public final class ConsumerProgress {
     private final String consumer;
     private final Rules rules;
     private final LongSupplier clock;
-    private volatile AttemptCounts tally;
+    private volatile AttemptCounts counts;
 
     /** Null while the consumer awaits its turn. */
     private volatile @Nullable NextAction action;
@@ -37,7 +37,7 @@ public final class ConsumerProgress {
         this.consumer = consumer;
         this.rules = rules;
         this.clock = nanoClock;
-        this.tally = new AttemptCounts(used, 0, 0, 0);
+        this.counts = new AttemptCounts(used, 0, 0, 0);
     }
 
     public String consumer() {
@@ -51,7 +51,7 @@ public final class ConsumerProgress {
     /** What the consumer is told about its next call. The failure of a free call uses no attempt. */
     public Attempt next(Optional<UUID> request, boolean free) {
         callIsFree = free;
-        return new Attempt(tally.attempts() + 1, !free && rules.isLastAttempt(tally), request);
+        return new Attempt(counts.attempts() + 1, !free && rules.isLastAttempt(counts), request);
     }
 
     /**
@@ -59,24 +59,24 @@ public final class ConsumerProgress {
      * consumer has been told whether the attempt is the last, and that holds.
      */
     public boolean isExcused(boolean breakerIsOpen) {
-        return callIsFree || (breakerIsOpen && !rules.isLastAttempt(tally));
+        return callIsFree || (breakerIsOpen && !rules.isLastAttempt(counts));
     }
 
     /** Counts a verdict, and returns what follows from it. */
     public NextAction after(CallVerdict verdict) {
-        return note(verdict, rules.decide(verdict, tally));
+        return note(verdict, rules.decide(verdict, counts));
     }
 
     /** The same for a failure after which the event cannot be parked, such as a failure to park it. */
     public NextAction withoutParking(CallVerdict verdict) {
-        return note(verdict, rules.withoutParking().decide(verdict, tally));
+        return note(verdict, rules.withoutParking().decide(verdict, counts));
     }
 
     private NextAction note(CallVerdict verdict, NextAction decided) {
         if (decided.is(NextAction.Type.RELEASE)) {
             return decided;
         }
-        tally = tally.after(verdict, decided);
+        counts = counts.after(verdict, decided);
         latest = verdict;
         // These two are carried out within the turn, which then ends with another verdict.
         if (!decided.is(NextAction.Type.REPEAT) && !decided.is(NextAction.Type.PARK)) {
@@ -122,12 +122,12 @@ public final class ConsumerProgress {
 
     /** Whether the consumer has failed on the event since this entry was created. */
     public boolean hasFailed() {
-        return tally.failures() > 0;
+        return counts.failures() > 0;
     }
 
     /** Whether a failure has been the event's fault, also before its row was claimed. */
     public boolean hasUsedAttempts() {
-        return tally.attempts() > 0;
+        return counts.attempts() > 0;
     }
 
     public boolean awaitsTurn() {

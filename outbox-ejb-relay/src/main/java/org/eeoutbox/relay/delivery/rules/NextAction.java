@@ -36,7 +36,7 @@ public record NextAction(
         /** Call again after the failure's own delay, such as the one that the consumer has asked for. */
         WAIT,
         /** Call again when the store or the tenant is back. */
-        SUSPEND,
+        WAIT_FOR_STORE,
         /** Use an attempt, and call again after the back-off. */
         RETRY,
         /** The same, although the attempts are used up: the event has nowhere else to go. */
@@ -69,7 +69,7 @@ public record NextAction(
         Failure reason = failure.orElseThrow();
         Decided.Kind kind =
                 switch (type) {
-                    case SUSPEND -> Decided.Kind.OUTAGE;
+                    case WAIT_FOR_STORE -> Decided.Kind.OUTAGE;
                     case WAIT ->
                         switch (reason.kind()) {
                             case CIRCUIT_OPEN -> Decided.Kind.CIRCUIT_OPEN;

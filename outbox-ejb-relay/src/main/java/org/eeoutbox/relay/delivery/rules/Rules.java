@@ -10,8 +10,8 @@ import static org.eeoutbox.relay.delivery.rules.NextAction.Type.REPEAT;
 import static org.eeoutbox.relay.delivery.rules.NextAction.Type.RETRY;
 import static org.eeoutbox.relay.delivery.rules.NextAction.Type.RETRY_FOR_EVER;
 import static org.eeoutbox.relay.delivery.rules.NextAction.Type.SKIP;
-import static org.eeoutbox.relay.delivery.rules.NextAction.Type.SUSPEND;
 import static org.eeoutbox.relay.delivery.rules.NextAction.Type.WAIT;
+import static org.eeoutbox.relay.delivery.rules.NextAction.Type.WAIT_FOR_STORE;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -36,9 +36,9 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     private static final int CONFLICT_REPEATS = 5;
 
     /** An event waits for a draining queue eight times, each twice as long: about a second in all. */
-    private static final int MAX_HOLDS = 8;
+    private static final int MAX_QUEUE_WAITS = 8;
 
-    private static final Duration FIRST_HOLD = Duration.ofMillis(4);
+    private static final Duration FIRST_QUEUE_WAIT = Duration.ofMillis(4);
 
     /** Later events wait for a retry that may never end, so its delay stays short. */
     private static final Duration ENDLESS_DELAY = Duration.ofSeconds(30);
@@ -59,7 +59,7 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     public static NextAction combine(EventOrigin source, List<NextAction> actions, boolean inOwnStore) {
         List<NextAction> failed = actions.stream()
                 .filter(each -> each.failure().isPresent())
-                .map(each -> each.is(SUSPEND) && !inOwnStore ? waitForOtherStore(each) : each)
+                .map(each -> each.is(WAIT_FOR_STORE) && !inOwnStore ? waitForOtherStore(each) : each)
                 .toList();
         if (failed.isEmpty()) {
             return Collections.min(actions, BY_DELAY);
@@ -72,8 +72,8 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
                     actions.stream().filter(each -> !each.givesUp()).min(BY_DELAY);
             return next.isEmpty() ? reported : reported.with(RETRY, next.get().delay());
         }
-        if (failed.stream().anyMatch(each -> each.is(SUSPEND))) {
-            return reported.with(SUSPEND, reported.delay());
+        if (failed.stream().anyMatch(each -> each.is(WAIT_FOR_STORE))) {
+            return reported.with(WAIT_FOR_STORE, reported.delay());
         }
         if (failed.stream().anyMatch(NextAction::givesUp)) {
             return reported.with(QUARANTINE, Duration.ZERO);
@@ -98,52 +98,55 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     }
 
     /** What follows from a verdict for this consumer. */
-    NextAction decide(CallVerdict verdict, AttemptCounts tally) {
+    NextAction decide(CallVerdict verdict, AttemptCounts counts) {
         if (verdict instanceof Failure failure) {
-            return afterFailure(failure, tally);
+            return afterFailure(failure, counts);
         }
         if (verdict instanceof CallVerdict.Conflict conflict) {
-            return tally.repeats() < CONFLICT_REPEATS
-                    ? plain(REPEAT, tally)
-                    : afterFailure(conflict.otherwise(), tally);
+            return counts.repeats() < CONFLICT_REPEATS
+                    ? plain(REPEAT, counts)
+                    : afterFailure(conflict.otherwise(), counts);
         }
         if (verdict instanceof CallVerdict.LostConnection lost) {
-            return tally.repeats() == 0 ? plain(REPEAT, tally) : afterFailure(lost.otherwise(), tally);
+            return counts.repeats() == 0 ? plain(REPEAT, counts) : afterFailure(lost.otherwise(), counts);
         }
         if (verdict instanceof CallVerdict.NotCalled reason) {
             return switch (reason) {
                 case QUEUE_DRAINS ->
-                    tally.holds() < MAX_HOLDS
-                            ? postpone(FIRST_HOLD.multipliedBy(1L << tally.holds()), tally)
-                            : plain(PARK, tally);
-                case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, tally);
-                case PAUSED -> parks() ? plain(PARK, tally) : postpone(Duration.ofSeconds(1), tally);
-                case STILL_CALLED, YIELDS -> postpone(Duration.ofSeconds(1), tally);
-                case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, tally);
+                    counts.queueWaits() < MAX_QUEUE_WAITS
+                            ? postpone(FIRST_QUEUE_WAIT.multipliedBy(1L << counts.queueWaits()), counts)
+                            : plain(PARK, counts);
+                case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, counts);
+                case PAUSED -> parks() ? plain(PARK, counts) : postpone(Duration.ofSeconds(1), counts);
+                case STILL_CALLED, HELD_BACK -> postpone(Duration.ofSeconds(1), counts);
+                case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, counts);
             };
         }
-        return plain(verdict instanceof CallVerdict.Done ? ACK : RELEASE, tally);
+        return plain(verdict instanceof CallVerdict.Done ? ACK : RELEASE, counts);
     }
 
-    private NextAction afterFailure(Failure failure, AttemptCounts tally) {
+    private NextAction afterFailure(Failure failure, AttemptCounts counts) {
         if (parks() && failure.kind() != CallVerdict.Kind.OUTAGE) {
-            return free(PARK, Duration.ZERO, failure, tally);
+            return free(PARK, Duration.ZERO, failure, counts);
         }
         return switch (failure.kind()) {
-            case OUTAGE -> suspend(failure, tally);
+            case OUTAGE -> waitForStore(failure, counts);
             // A suspended row would pause its channel, and so the other tenants.
             case TENANT_UNAVAILABLE ->
-                source == EventOrigin.BROKER ? suspend(failure, tally) : free(WAIT, failure.delay(), failure, tally);
-            case WAIT, CIRCUIT_OPEN, FIRST_CALL -> free(WAIT, failure.delay(), failure, tally);
+                source == EventOrigin.BROKER
+                        ? waitForStore(failure, counts)
+                        : free(WAIT, failure.delay(), failure, counts);
+            case WAIT, CIRCUIT_OPEN, FIRST_CALL -> free(WAIT, failure.delay(), failure, counts);
             // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
-            case NO_TENANT -> source == EventOrigin.BROKER ? suspend(failure, tally) : useAttempt(failure, tally);
-            case FAILED, PERMANENT -> useAttempt(failure, tally);
+            case NO_TENANT ->
+                source == EventOrigin.BROKER ? waitForStore(failure, counts) : useAttempt(failure, counts);
+            case FAILED, PERMANENT -> useAttempt(failure, counts);
         };
     }
 
-    private NextAction useAttempt(Failure failure, AttemptCounts tally) {
+    private NextAction useAttempt(Failure failure, AttemptCounts counts) {
         boolean permanent = failure.kind() == CallVerdict.Kind.PERMANENT;
-        int attempts = tally.attempts() + 1;
+        int attempts = counts.attempts() + 1;
         NextAction.Type type = permanent || attempts >= policy.attempts().maxAttempts() ? afterLastAttempt() : RETRY;
         boolean capped = afterLastAttempt() == RETRY_FOR_EVER && !policy.ownDelays();
         Duration delay = type == RETRY || type == RETRY_FOR_EVER
@@ -164,18 +167,18 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     }
 
     /** Whether an ordinary failure of the next call would quarantine, skip or nack the event. */
-    boolean isLastAttempt(AttemptCounts tally) {
+    boolean isLastAttempt(AttemptCounts counts) {
         return !parks()
                 && afterLastAttempt() != RETRY_FOR_EVER
-                && tally.attempts() + 1 >= policy.attempts().maxAttempts();
+                && counts.attempts() + 1 >= policy.attempts().maxAttempts();
     }
 
     private boolean parks() {
         return onFailure == OnFailure.PARK && source != EventOrigin.PARKED_COPY;
     }
 
-    private NextAction suspend(Failure failure, AttemptCounts tally) {
-        return free(SUSPEND, backOff(tally.failures() + 1, /* capped= */ true), failure, tally);
+    private NextAction waitForStore(Failure failure, AttemptCounts counts) {
+        return free(WAIT_FOR_STORE, backOff(counts.failures() + 1, /* capped= */ true), failure, counts);
     }
 
     private Duration backOff(int failures, boolean capped) {
@@ -188,15 +191,15 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     }
 
     /** A failure that uses no attempt. */
-    private static NextAction free(NextAction.Type type, Duration delay, Failure failure, AttemptCounts tally) {
-        return new NextAction(type, delay, tally.attempts(), Optional.of(failure));
+    private static NextAction free(NextAction.Type type, Duration delay, Failure failure, AttemptCounts counts) {
+        return new NextAction(type, delay, counts.attempts(), Optional.of(failure));
     }
 
-    private static NextAction postpone(Duration delay, AttemptCounts tally) {
-        return new NextAction(POSTPONE, delay, tally.attempts(), Optional.empty());
+    private static NextAction postpone(Duration delay, AttemptCounts counts) {
+        return new NextAction(POSTPONE, delay, counts.attempts(), Optional.empty());
     }
 
-    private static NextAction plain(NextAction.Type type, AttemptCounts tally) {
-        return new NextAction(type, Duration.ZERO, tally.attempts(), Optional.empty());
+    private static NextAction plain(NextAction.Type type, AttemptCounts counts) {
+        return new NextAction(type, Duration.ZERO, counts.attempts(), Optional.empty());
     }
 }

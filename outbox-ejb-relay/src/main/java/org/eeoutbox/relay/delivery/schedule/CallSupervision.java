@@ -26,7 +26,7 @@ public interface CallSupervision {
     enum Admission {
         GRANTED,
         /** The job was cancelled, its batch is overdue, or the application is stopping. */
-        WITHDRAWN,
+        CANCELLED,
         /** The same call has timed out on another thread, and has not returned within a second. */
         STILL_RUNNING,
         /** The same call is still running in a batch that was aborted, but has not timed out. */
@@ -56,26 +56,26 @@ public interface CallSupervision {
 
     /** The same watch, which also withdraws each call for which a condition no longer holds. */
     default CallSupervision onlyWhile(BooleanSupplier condition) {
-        CallSupervision watch = this;
+        CallSupervision supervision = this;
         return new CallSupervision() {
             @Override
             public Admission begin(Call call, CallTerms terms) {
-                return condition.getAsBoolean() ? watch.begin(call, terms) : Admission.WITHDRAWN;
+                return condition.getAsBoolean() ? supervision.begin(call, terms) : Admission.CANCELLED;
             }
 
             @Override
             public void defer(BooleanSupplier until) {
-                watch.defer(until);
+                supervision.defer(until);
             }
 
             @Override
             public void parked(String consumer, BooleanSupplier copyIsUnchanged) {
-                watch.parked(consumer, copyIsUnchanged);
+                supervision.parked(consumer, copyIsUnchanged);
             }
 
             @Override
             public boolean end() {
-                return watch.end();
+                return supervision.end();
             }
         };
     }

@@ -7,7 +7,7 @@ public interface CallTerms {
     CallTerms ORDINARY = new CallTerms() {};
 
     /** Whether it leaves the channel's threads after it has run for so long. Asked when it begins, and then ten times a second. */
-    default boolean runsApart(long elapsedNanos) {
+    default boolean needsDedicatedThread(long elapsedNanos) {
         return false;
     }
 
@@ -20,5 +20,5 @@ public interface CallTerms {
     default void stuck() {}
 
     /** Its event has been taken from it, so its outcome says nothing about its consumer. */
-    default void withdrawn() {}
+    default void cancelled() {}
 }

@@ -28,24 +28,24 @@ public final class CallThreads {
     /** A container context for each thread that may exist. They are created in advance, since that takes a thread of the application. */
     private final Deque<Executor> contexts = new ArrayDeque<>();
 
-    private int slow;
-    private long slowChangedAt;
+    private int replaced;
+    private long replacedChangedAt;
 
     /** Those of the slow calls that take no spare thread.  */
-    private volatile int apart;
+    private volatile int dedicated;
 
     private volatile int usable;
 
     /**
      * Call it on a thread of the application, whose context the calls get.
      *
-     * @param mostApart how many calls may run apart
+     * @param mostDedicated how many calls may run apart
      */
-    public CallThreads(int concurrency, int spare, int mostApart, WorkerThreads factory) {
+    public CallThreads(int concurrency, int spare, int mostDedicated, WorkerThreads factory) {
         this.concurrency = concurrency;
         this.spare = spare;
         this.factory = factory;
-        for (int i = 0; i < shared() + mostApart; i++) {
+        for (int i = 0; i < shared() + mostDedicated; i++) {
             contexts.add(factory.parts());
         }
     }
@@ -60,34 +60,34 @@ public final class CallThreads {
         return usable;
     }
 
-    int slow() {
-        return slow;
+    int replaced() {
+        return replaced;
     }
 
-    void addSlow(int change) {
-        slow += change;
-        slowChangedAt = System.nanoTime();
-        usable = wanted() - slow;
+    void addReplaced(int change) {
+        replaced += change;
+        replacedChangedAt = System.nanoTime();
+        usable = wanted() - replaced;
     }
 
     /** Needs no lock. */
-    int apart() {
-        return apart;
+    int dedicated() {
+        return dedicated;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only under the lock.
-    void addApart(int change) {
-        apart += change;
-        usable = wanted() - slow;
+    void addDedicated(int change) {
+        dedicated += change;
+        usable = wanted() - replaced;
     }
 
     boolean areAllSlow() {
-        return slow - apart >= shared();
+        return replaced - dedicated >= shared();
     }
 
     /** For how long an idle thread still waits for a job. */
     long keepAliveNanos() {
-        return threads.size() > wanted() ? slowChangedAt + KEEP_ALIVE_NANOS - System.nanoTime() : Long.MAX_VALUE;
+        return threads.size() > wanted() ? replacedChangedAt + KEEP_ALIVE_NANOS - System.nanoTime() : Long.MAX_VALUE;
     }
 
     List<Thread> all() {
@@ -96,12 +96,12 @@ public final class CallThreads {
 
     /** How many jobs may run at once. */
     int wanted() {
-        return concurrency + apart + Math.min(slow - apart, spare);
+        return concurrency + dedicated + Math.min(replaced - dedicated, spare);
     }
 
     /** Starts the missing threads, and returns whether all that are wanted exist. */
     boolean fill(Consumer<Executor> work, Consumer<Throwable> onFailure) {
-        usable = wanted() - slow;
+        usable = wanted() - replaced;
         while (threads.size() < wanted() && !contexts.isEmpty()) {
             Executor context = contexts.remove();
             try {
@@ -129,7 +129,7 @@ public final class CallThreads {
     }
 
     /** Creates a thread besides those that take jobs. */
-    Thread aside(Runnable work) {
+    Thread newHelperThread(Runnable work) {
         return factory.newThread(work);
     }
 

@@ -16,7 +16,7 @@ final class ChannelJobs {
     final Condition work = lock.newCondition();
 
     /** Wakes the supervisor. */
-    final Condition watch = lock.newCondition();
+    final Condition supervisor = lock.newCondition();
 
     final Lanes lanes = new Lanes(job -> {
         job.source.ready(job);

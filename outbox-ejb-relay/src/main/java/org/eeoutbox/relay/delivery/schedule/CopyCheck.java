@@ -10,7 +10,7 @@ import org.eeoutbox.OutboxStoreException;
 record CopyCheck(ChannelJobs jobs, JobRun call, BooleanSupplier copyIsUnchanged) implements DeliveryJob.Task {
 
     @Override
-    public DeliveryJob.Next run(CallSupervision watch) {
+    public DeliveryJob.Next run(CallSupervision supervision) {
         try {
             if (!jobs.read(call::isLeftBehind) || !copyIsUnchanged.getAsBoolean()) {
                 return DeliveryJob.Next.finish(() -> jobs.locked(() -> call.cancel(jobs.now())));

@@ -15,7 +15,7 @@ public final class DeliveryJob {
     public interface Task {
 
         /** Delivers the event once, and passes each call through the watch. */
-        Next run(CallSupervision watch);
+        Next run(CallSupervision supervision);
 
         /** A call has ignored its interrupt, and counts as failed. Another thread runs the task again, without waiting for it. */
         default void timedOut(Call call, CallTimeoutException cause) {}

@@ -4,9 +4,6 @@ package org.eeoutbox.relay.delivery.schedule;
 @FunctionalInterface
 public interface JobGate {
 
-    /** Lets every job start. */
-    JobGate OPEN = (task, source) -> true;
-
     /** A job that may not start takes no thread and no capacity, until {@link JobSource#askGateAgain} is called. */
     boolean mayStart(DeliveryJob.Task task, JobSource source);
 
@@ -14,7 +11,7 @@ public interface JobGate {
     default void becameSlow(DeliveryJob.Task task) {}
 
     /** A run's consumer is at fault, and the run no longer takes one of the channel's threads. It may not have been slow before. */
-    default void movedApart(DeliveryJob.Task task, boolean wasSlow) {}
+    default void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {}
 
     /** A run has ended. */
     default void ended(DeliveryJob.Task task, boolean wasSlow) {}

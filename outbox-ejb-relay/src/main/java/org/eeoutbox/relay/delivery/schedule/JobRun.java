@@ -32,7 +32,7 @@ final class JobRun {
     boolean aborting;
 
     /** One of its calls has been slow, so its thread no longer counts towards the concurrency. */
-    boolean slow;
+    boolean replaced;
 
     /** Its jobs have gone to other threads, so its own result no longer counts. */
     boolean abandoned;
@@ -41,7 +41,7 @@ final class JobRun {
     boolean hasCopy;
 
     /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
-    boolean apart;
+    boolean onDedicatedThread;
 
     /** Set if its job is to wait for a consumer afterwards; see {@link CallSupervision#defer}. */
     @Nullable
@@ -56,10 +56,6 @@ final class JobRun {
     private long reportedMinute;
     private boolean interrupted;
     private long interruptedAt;
-
-    JobRun(DeliveryJob job, Thread thread, long now) {
-        this(job, null, thread, now);
-    }
 
     JobRun(DeliveryJob job, @Nullable JobGroup group, Thread thread, long now) {
         this.takenAt = now;
@@ -87,7 +83,7 @@ final class JobRun {
     }
 
     /** Whether it is a batch that has held its events for so long. A commit gets that time again, and what follows has no limit. */
-    boolean isOverdue(Duration limit, long now) {
+    boolean isSlowBatch(Duration limit, long now) {
         return group != null
                 && switch (phase()) {
                     case CALLING -> now - takenAt >= limit.toNanos();
@@ -103,7 +99,7 @@ final class JobRun {
 
     /** Reports how long its events have taken, unless it has made no call. A consumer that runs apart joins no batch. */
     void reportTo(Batcher batcher, long now) {
-        batcher.observe(apart ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
+        batcher.observe(onDedicatedThread ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
     }
 
     void begin(Call begun, CallTerms ofCall, long now) {
@@ -119,7 +115,7 @@ final class JobRun {
 
     /** Counts the time of its current call, unless that has left the channel's threads. */
     void addCallTo(CallTimes times, long now) {
-        if (call != null && !apart) {
+        if (call != null && !onDedicatedThread) {
             times.add(call.consumer(), now - startedAt);
         }
     }
@@ -143,8 +139,8 @@ final class JobRun {
     }
 
     /** Whether its current call is to leave the channel's threads now. */
-    boolean mustMoveApart(long now) {
-        return call != null && terms.runsApart(now - startedAt) && !apart;
+    boolean mustMoveToDedicatedThread(long now) {
+        return call != null && terms.needsDedicatedThread(now - startedAt) && !onDedicatedThread;
     }
 
     /** Whether its job is to go on now without its current call. */
@@ -183,7 +179,7 @@ final class JobRun {
     void cancel(long now) {
         cancelled = true;
         if (call != null && !interrupted) {
-            terms.withdrawn();
+            terms.cancelled();
         }
         interrupt("its event was discarded, repaired or taken by another node", now);
     }
@@ -220,7 +216,7 @@ final class JobRun {
     }
 
     /** Whether its job has gone on without a call of the same method with the same event, which must not be overtaken. */
-    boolean isStuckIn(Call other) {
+    boolean isAbandonedIn(Call other) {
         return abandoned
                 && (group != null || !job.cancelled)
                 && phase() == Phase.CALLING

@@ -35,13 +35,13 @@ public final class JobSource {
         Predicate<DeliveryJob> own = job -> job.source.equals(this) && which.test(job.task);
         jobs.locked(() -> {
             jobs.lanes.advance(own);
-            jobs.lanes.releaseHeld(own);
+            jobs.lanes.releaseHeldBack(own);
         });
     }
 
     /** Has the gate asked again about some jobs that it has refused, also those of other sources. */
     public void askGateAgain(Predicate<DeliveryJob.Task> which) {
-        jobs.locked(() -> jobs.lanes.releaseHeld(job -> which.test(job.task)));
+        jobs.locked(() -> jobs.lanes.releaseHeldBack(job -> which.test(job.task)));
     }
 
     /** Whether a lane has jobs. */

@@ -25,7 +25,7 @@ final class Lanes {
     private final Map<Object, Queue<DeliveryJob>> lanes = new HashMap<>();
     private final Queue<DeliveryJob> ready = new ArrayDeque<>();
     private final Queue<DeliveryJob> delayed = new PriorityQueue<>(BY_DUE_TIME);
-    private final List<DeliveryJob> held = new ArrayList<>();
+    private final List<DeliveryJob> heldBack = new ArrayList<>();
     private final Consumer<DeliveryJob> onReady;
 
     Lanes(Consumer<DeliveryJob> onReady) {
@@ -111,14 +111,14 @@ final class Lanes {
     }
 
     /** Sets a job aside that was about to run. Its lane waits with it. */
-    void hold(DeliveryJob job) {
-        held.add(job);
+    void holdBack(DeliveryJob job) {
+        heldBack.add(job);
     }
 
-    void releaseHeld(Predicate<DeliveryJob> which) {
-        Map<Boolean, List<DeliveryJob>> released = held.stream().collect(Collectors.partitioningBy(which));
-        held.clear();
-        held.addAll(requireNonNull(released.get(false)));
+    void releaseHeldBack(Predicate<DeliveryJob> which) {
+        Map<Boolean, List<DeliveryJob>> released = heldBack.stream().collect(Collectors.partitioningBy(which));
+        heldBack.clear();
+        heldBack.addAll(requireNonNull(released.get(false)));
         requireNonNull(released.get(true)).forEach(this::makeReady);
     }
 

@@ -41,7 +41,7 @@ public final class Scheduler {
         this.gate = gate;
         this.jobs = new ChannelJobs(threads, nanoClock);
         this.watchdog = new Watchdog(jobs, settings, batcher, gate);
-        this.supervisor = threads.aside(this::supervise);
+        this.supervisor = threads.newHelperThread(this::supervise);
     }
 
     /** A source whose capacity is one job for each thread. */
@@ -97,8 +97,8 @@ public final class Scheduler {
     }
 
     /** How many calls have left the channel's threads because of their consumer's trouble. */
-    public int callsApart() {
-        return jobs.threads.apart();
+    public int callsOnDedicatedThreads() {
+        return jobs.threads.dedicated();
     }
 
     /** Whether the job waits until its consumer can take a call. */
@@ -126,7 +126,7 @@ public final class Scheduler {
         } finally {
             jobs.locked(() -> {
                 jobs.threads.end(context);
-                jobs.watch.signal();
+                jobs.supervisor.signal();
             });
         }
     }
@@ -147,7 +147,7 @@ public final class Scheduler {
                         watchdog.replace(run);
                     }
                     if (supervisorIsIdle) {
-                        jobs.watch.signal();
+                        jobs.supervisor.signal();
                     }
                     return run;
                 }
@@ -165,10 +165,10 @@ public final class Scheduler {
     private @Nullable DeliveryJob nextJob() {
         DeliveryJob job = jobs.lanes.poll();
         while (job != null && !gate.mayStart(job.task, job.source)) {
-            jobs.lanes.hold(job);
+            jobs.lanes.holdBack(job);
             job.source.load.decrementAndGet();
             jobs.capacityGrew = true;
-            jobs.watch.signal();
+            jobs.supervisor.signal();
             job = jobs.lanes.poll();
         }
         return job;
@@ -176,18 +176,18 @@ public final class Scheduler {
 
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
     private void execute(JobRun run, Executor context) {
-        JobRunner execution = new JobRunner(jobs, watchdog, run);
+        JobRunner runner = new JobRunner(jobs, watchdog, run);
         try {
             Thread.interrupted();
-            context.execute(execution);
+            context.execute(runner);
         } catch (Throwable e) { // Also a checked exception that a container throws undeclared.
             watchdog.unexpected(e);
         }
         if (jobs.closed) {
             return;
         }
-        jobs.locked(() -> release(run, execution.next()));
-        Runnable finish = execution.next().finish();
+        jobs.locked(() -> release(run, runner.next()));
+        Runnable finish = runner.next().finish();
         if (finish != null && !run.abandoned) {
             finish.run();
         }
@@ -198,19 +198,19 @@ public final class Scheduler {
         jobs.runs.remove(run);
         run.reportTo(batcher, jobs.now());
         endDeferrals();
-        gate.ended(run.job.task, run.slow);
-        if (run.apart) {
-            jobs.threads.addApart(-1);
+        gate.ended(run.job.task, run.replaced);
+        if (run.onDedicatedThread) {
+            jobs.threads.addDedicated(-1);
         }
-        if (run.slow) {
-            jobs.threads.addSlow(-1);
+        if (run.replaced) {
+            jobs.threads.addReplaced(-1);
         } else {
             run.unload();
         }
         if (run.abandoned) {
             return;
         }
-        if (next.finish() != null && jobs.threads.apart() > 0) {
+        if (next.finish() != null && jobs.threads.dedicated() > 0) {
             jobs.runs.stream()
                     .filter(other -> other.has(run.job) && other.isLeftBehind() && !other.hasCopy)
                     .forEach(other -> other.cancel(jobs.now()));
@@ -225,10 +225,10 @@ public final class Scheduler {
         } else if (run.deferredUntil != null) {
             run.job.source.defer(run.job, run.deferredUntil);
             jobs.lanes.delay(run.job, jobs.now() + MAX_DEFERRAL_NANOS);
-            jobs.watch.signal();
+            jobs.supervisor.signal();
         } else {
             jobs.lanes.delay(run.job, jobs.now() + next.retryNanos());
-            jobs.watch.signal();
+            jobs.supervisor.signal();
         }
     }
 
@@ -262,7 +262,7 @@ public final class Scheduler {
                 return true;
             }
             supervisorIsIdle = jobs.runs.isEmpty() && complete && !deferring;
-            await(jobs.watch, supervisorIsIdle ? wait : Math.min(wait, TICK_NANOS));
+            await(jobs.supervisor, supervisorIsIdle ? wait : Math.min(wait, TICK_NANOS));
             supervisorIsIdle = false;
         }
         return false;
@@ -282,7 +282,7 @@ public final class Scheduler {
         jobs.locked(() -> {
             jobs.stopped = true;
             jobs.work.signalAll();
-            jobs.watch.signal();
+            jobs.supervisor.signal();
         });
     }
 

@@ -37,11 +37,11 @@ final class Watchdog {
 
     /** Starts to time a call, unless it would overtake its own earlier call, which is still running on another thread. */
     CallSupervision.Admission begin(JobRun run, Call call, CallTerms terms, long now) {
-        if (jobs.stopped || run.cancelled || run.job.cancelled || run.isOverdue(settings.slowAfter(), now)) {
-            return CallSupervision.Admission.WITHDRAWN;
+        if (jobs.stopped || run.cancelled || run.job.cancelled || run.isSlowBatch(settings.slowAfter(), now)) {
+            return CallSupervision.Admission.CANCELLED;
         }
-        for (JobRun other : jobs.threads.slow() > 0 ? jobs.runs : List.<JobRun>of()) {
-            if (other.isStuckIn(call)) {
+        for (JobRun other : jobs.threads.replaced() > 0 ? jobs.runs : List.<JobRun>of()) {
+            if (other.isAbandonedIn(call)) {
                 if (other.group != null) {
                     return hasTimedOut(other, now)
                             ? CallSupervision.Admission.STILL_RUNNING
@@ -53,7 +53,7 @@ final class Watchdog {
             }
         }
         run.begin(call, terms, now);
-        moveApartIfDue(run, now);
+        dedicateThreadIfDue(run, now);
         return CallSupervision.Admission.GRANTED;
     }
 
@@ -72,12 +72,12 @@ final class Watchdog {
                             + LogText.of(settings.timeout().orElseThrow()) + ")",
                     now);
         }
-        if (run.isOverdue(settings.slowAfter(), now)) {
+        if (run.isSlowBatch(settings.slowAfter(), now)) {
             // The call does not fail, since it may have committed by itself, and then nothing would repeat it.
             run.cancelled = true;
             run.interrupt(now);
         }
-        moveApartIfDue(run, now);
+        dedicateThreadIfDue(run, now);
         if (run.mustLeaveCallBehind()) {
             runElsewhere(run);
         }
@@ -90,7 +90,7 @@ final class Watchdog {
         }
         if (stuck || run.exceeds(settings.slowAfter(), now)) {
             logSlowIfDue(run, now);
-            if (!run.slow) {
+            if (!run.replaced) {
                 replace(run);
                 if (jobs.threads.areAllSlow()) {
                     ConsumerLog.NO_THREADS.limited(
@@ -107,23 +107,23 @@ final class Watchdog {
     }
 
     /** Gives a run's place to a thread of its consumer's own, which leaves the spare threads to the other consumers. */
-    private void moveApartIfDue(JobRun run, long now) {
-        if (run.mustMoveApart(now)) {
-            gate.movedApart(run.job.task, run.slow);
+    private void dedicateThreadIfDue(JobRun run, long now) {
+        if (run.mustMoveToDedicatedThread(now)) {
+            gate.movedToDedicatedThread(run.job.task, run.replaced);
             freePlace(run);
-            run.apart = true;
-            jobs.threads.addApart(1);
+            run.onDedicatedThread = true;
+            jobs.threads.addDedicated(1);
         }
     }
 
     private void freePlace(JobRun run) {
-        if (!run.slow) {
-            run.slow = true;
-            jobs.threads.addSlow(1);
+        if (!run.replaced) {
+            run.replaced = true;
+            jobs.threads.addReplaced(1);
             run.unload();
         }
         jobs.capacityGrew = true;
-        jobs.watch.signal();
+        jobs.supervisor.signal();
         jobs.work.signal();
     }
 
@@ -160,7 +160,7 @@ final class Watchdog {
         Runnable abort =
                 () -> jobs.locked(releaseLocks.getAsBoolean() ? releaseJobs : () -> run.abortLater(jobs.now()));
         try {
-            jobs.threads.aside(abort).start();
+            jobs.threads.newHelperThread(abort).start();
             run.aborting = true;
         } catch (RuntimeException | OutOfMemoryError e) {
             unexpected(e);

@@ -56,7 +56,7 @@ class ChannelSubscriberTest {
                 message -> (Envelope) ((Message<?>) message).getPayload(),
                 event -> TestDeliveries.of(
                         TestDeliveries.twoAttempts(EventOrigin.BROKER, action, retryDelay),
-                        watch -> consumer.apply(event.get())
+                        supervision -> consumer.apply(event.get())
                                 .map(TestDeliveries::failure)
                                 .orElse(CallVerdict.DONE)),
                 () -> steps.add("failing"));

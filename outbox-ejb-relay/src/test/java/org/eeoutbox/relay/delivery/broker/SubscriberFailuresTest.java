@@ -84,7 +84,7 @@ class SubscriberFailuresTest {
 
     /** Fails so many times, and then succeeds. */
     private Function<CallSupervision, CallVerdict> failing(int times, Throwable cause) {
-        return watch -> calls.incrementAndGet() > times ? CallVerdict.DONE : TestDeliveries.failure(cause);
+        return supervision -> calls.incrementAndGet() > times ? CallVerdict.DONE : TestDeliveries.failure(cause);
     }
 
     private static void until(Callable<Boolean> condition) {
@@ -173,7 +173,7 @@ class SubscriberFailuresTest {
 
         deliver(
                 OnFailure.NACK,
-                watch -> runs.incrementAndGet() < 4 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE);
+                supervision -> runs.incrementAndGet() < 4 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE);
 
         until(() -> !steps.isEmpty());
         assertThat(steps).containsExactly("ack");
@@ -224,15 +224,15 @@ class SubscriberFailuresTest {
     @Test
     void aRevocationBetweenTwoConsumersCallsDropsTheMessage() throws InterruptedException {
         AtomicInteger runs = new AtomicInteger();
-        ChannelSubscriber subscriber = deliver(OnFailure.RETRY, watch -> {
+        ChannelSubscriber subscriber = deliver(OnFailure.RETRY, supervision -> {
             if (runs.incrementAndGet() == 1) {
                 return TestDeliveries.failure(new IOException());
             }
-            watch.begin(TestCalls.of("7"), CallTerms.ORDINARY);
-            watch.end();
+            supervision.begin(TestCalls.of("7"), CallTerms.ORDINARY);
+            supervision.end();
             partition.revoke();
             steps.add("revoked");
-            if (watch.begin(TestCalls.of("7"), CallTerms.ORDINARY) == CallSupervision.Admission.WITHDRAWN) {
+            if (supervision.begin(TestCalls.of("7"), CallTerms.ORDINARY) == CallSupervision.Admission.CANCELLED) {
                 return CallVerdict.ABANDONED;
             }
             steps.add("second call");

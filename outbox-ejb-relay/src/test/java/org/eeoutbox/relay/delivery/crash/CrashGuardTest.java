@@ -322,14 +322,14 @@ class CrashGuardTest {
         crash("hanging", 2);
         Jvm jvm = new Jvm();
 
-        jvm.call("quick", () -> assertThat(jvm.guard.holdsCalls()).isTrue());
-        assertThat(jvm.guard.holdsCalls()).isFalse();
+        jvm.call("quick", () -> assertThat(jvm.guard.isSuspectRunning()).isTrue());
+        assertThat(jvm.guard.isSuspectRunning()).isFalse();
 
         jvm.call("hanging", () -> {
             clock.addAndGet(ExclusiveCalls.LONGEST_HOLD.toNanos() - 1);
-            assertThat(jvm.guard.holdsCalls()).isTrue();
+            assertThat(jvm.guard.isSuspectRunning()).isTrue();
             clock.incrementAndGet();
-            assertThat(jvm.guard.holdsCalls()).isFalse();
+            assertThat(jvm.guard.isSuspectRunning()).isFalse();
         });
     }
 

@@ -51,14 +51,14 @@ class CallAdmissionTest {
         List<Integer> begun = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {
             for (var next = turn(consumer, kind, tenant);
-                    running.size() < 50 && next.enter(false) == null;
+                    running.size() < 50 && next.enter(false).isEmpty();
                     next = turn(consumer, kind, tenant)) {
                 running.add(next);
-                next.runsApart(0);
+                next.needsDedicatedThread(0);
                 begun.add(second);
             }
             now += Duration.ofSeconds(1).toNanos();
-            running.forEach(call -> call.runsApart(now - call.startedAt));
+            running.forEach(call -> call.needsDedicatedThread(now - call.startedAt));
         }
         return begun;
     }
@@ -90,10 +90,10 @@ class CallAdmissionTest {
         for (CallSubject.Kind ahead : List.of(NEW_COPY, RETRY)) {
             running.clear();
             channel(true);
-            billing.stall(turn(billing, RETRY, "").subject, "hangs for", 0);
+            billing.noteSlowdown(turn(billing, RETRY, "").subject, "hangs for", 0);
             fill(billing, ahead, "", 1);
 
-            assertThat(ask(EVENT, "")).isEqualTo(ahead == RETRY ? Answer.PARK : Answer.WAIT);
+            assertThat(ask(EVENT, "")).isEqualTo(ahead == RETRY ? Answer.PARK : Answer.DEFER);
         }
     }
 
@@ -101,7 +101,7 @@ class CallAdmissionTest {
     void aSuccessEndsTheBackOff() {
         channel(true);
         fill(billing, RETRY, "", 30);
-        assertThat(ask(RETRY, "")).isEqualTo(Answer.YIELD);
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.HOLD_BACK);
 
         succeed();
 
@@ -117,7 +117,7 @@ class CallAdmissionTest {
         assertThat(fill(billing, EVENT, "b", 1)).hasSize(2);
         assertThat(ask(EVENT, "a")).isEqualTo(Answer.PARK);
         assertThat(ask(NEW_COPY, "a")).isEqualTo(Answer.POSTPONE);
-        assertThat(ask(NEW_COPY, "")).isEqualTo(Answer.WAIT);
+        assertThat(ask(NEW_COPY, "")).isEqualTo(Answer.DEFER);
     }
 
     @Test
@@ -127,7 +127,7 @@ class CallAdmissionTest {
         succeed();
         fill(billing, EVENT, "", 1);
 
-        assertThat(ask(EVENT, "")).isEqualTo(Answer.WAIT);
+        assertThat(ask(EVENT, "")).isEqualTo(Answer.DEFER);
     }
 
     @Test

@@ -69,10 +69,10 @@ class ConsumerIsolationTest {
 
     @Test
     void aHangDiverts() {
-        assertThat(billing.isOverdue("", 5 * SECOND - 1)).isFalse();
-        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
+        assertThat(billing.isHanging("", 5 * SECOND - 1)).isFalse();
+        assertThat(billing.isHanging("", 5 * SECOND)).isTrue();
 
-        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
+        billing.noteSlowdown(of(EVENT, ""), "hangs for", 5 * SECOND);
 
         assertThat(billing.parksEvents("")).isTrue();
     }
@@ -81,7 +81,7 @@ class ConsumerIsolationTest {
     void slowRetriesHaveItWatchedForTenMinutesAndDivertNothing() {
         billing.failed(of(RETRY, ""), 4 * SECOND);
         billing.succeeded(of(EVENT, ""), MILLI);
-        billing.stall(of(RETRY, ""), "hangs for", 5 * SECOND);
+        billing.noteSlowdown(of(RETRY, ""), "hangs for", 5 * SECOND);
 
         assertThat(billing.parksEvents("")).isFalse();
         clock.addAndGet(TEN_MINUTES - 1);
@@ -108,26 +108,26 @@ class ConsumerIsolationTest {
 
     @Test
     void afterASlowSuccessOnlyACallThatTakesTwiceAsLongIsOverdue() {
-        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
+        billing.noteSlowdown(of(EVENT, ""), "hangs for", 5 * SECOND);
 
         billing.succeeded(of(EVENT, ""), 10 * SECOND);
         billing.succeeded(of(EVENT, ""), 6 * SECOND);
 
         assertThat(billing.parksEvents("")).isFalse();
-        assertThat(billing.isOverdue("", 20 * SECOND - 1)).isFalse();
-        assertThat(billing.isOverdue("", 20 * SECOND)).isTrue();
+        assertThat(billing.isHanging("", 20 * SECOND - 1)).isFalse();
+        assertThat(billing.isHanging("", 20 * SECOND)).isTrue();
         clock.addAndGet(TEN_MINUTES);
-        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
+        assertThat(billing.isHanging("", 5 * SECOND)).isTrue();
     }
 
     @Test
     void hangingCallsThatSucceedAtTheRecoveryDoNotHideTheNextHang() {
-        billing.stall(of(EVENT, ""), "hangs for", 5 * SECOND);
+        billing.noteSlowdown(of(EVENT, ""), "hangs for", 5 * SECOND);
         billing.succeeded(of(EVENT, ""), 55 * SECOND);
 
         billing.succeeded(of(EVENT, ""), MILLI);
 
-        assertThat(billing.isOverdue("", 5 * SECOND)).isTrue();
+        assertThat(billing.isHanging("", 5 * SECOND)).isTrue();
         assertThat(billing.state("")).isEqualTo(ConsumerState.WATCHED);
     }
 
@@ -252,7 +252,7 @@ class ConsumerIsolationTest {
             billing.failed(of(RETRY, ""), seconds * SECOND);
             billing.succeeded(of(EVENT, ""), MILLI);
             clock.addAndGet(Math.min(5, seconds) * SECOND - 1);
-            assertThat(ask(RETRY, "")).isEqualTo(Answer.YIELD);
+            assertThat(ask(RETRY, "")).isEqualTo(Answer.HOLD_BACK);
             assertThat(ask(NEW_COPY, "")).isEqualTo(Answer.BEGIN);
             clock.incrementAndGet();
             assertThat(ask(RETRY, "")).isEqualTo(Answer.BEGIN);
@@ -268,7 +268,7 @@ class ConsumerIsolationTest {
         billing.succeeded(of(EVENT, "slow"), 6 * SECOND);
 
         assertThat(billing.find("quick")).isNull();
-        assertThat(billing.isOverdue("slow", 6 * SECOND)).isFalse();
+        assertThat(billing.isHanging("slow", 6 * SECOND)).isFalse();
     }
 
     @Test
@@ -277,7 +277,7 @@ class ConsumerIsolationTest {
         IntStream.range(0, 6).forEach(order -> billing.countFailure(of(EVENT, "", order), false, 0));
         clock.addAndGet(SECOND);
         ConsumerTurn probe = new ConsumerTurn(billing, of(RETRY, "", "duplicate"));
-        assertThat(probe.enter(false)).isNull();
+        assertThat(probe.enter(false)).isEmpty();
         assertThat(ask(RETRY, "")).isEqualTo(Answer.CIRCUIT_OPEN);
 
         probe.called(MILLI, true);
@@ -304,7 +304,7 @@ class ConsumerIsolationTest {
         failSlowly("");
         IntStream.range(0, 10).forEach(order -> billing.countFailure(of(EVENT, "", order), false, 0));
 
-        assertThat(billing.parksEvents("") || billing.isOverdue("", TEN_MINUTES))
+        assertThat(billing.parksEvents("") || billing.isHanging("", TEN_MINUTES))
                 .isFalse();
     }
 

@@ -11,8 +11,8 @@ class ConsumerStateTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # signal    | from HEALTHY, WATCHED, DIVERTED and OPEN
-            STALL       | DIVERTED DIVERTED DIVERTED OPEN
-            RETRY_STALL | WATCHED  WATCHED  DIVERTED OPEN
+            SLOWDOWN       | DIVERTED DIVERTED DIVERTED OPEN
+            RETRY_SLOWDOWN | WATCHED  WATCHED  DIVERTED OPEN
             OUTAGE      | OPEN     OPEN     OPEN     OPEN
             RECOVERY    | HEALTHY  WATCHED  WATCHED  WATCHED
             IDLE        | HEALTHY  HEALTHY  HEALTHY  OPEN

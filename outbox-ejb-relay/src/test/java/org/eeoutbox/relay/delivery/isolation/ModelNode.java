@@ -52,13 +52,13 @@ final class ModelNode {
 
     static final class ModelCall {
         Event event;
-        ConsumerProgress entry;
+        ConsumerProgress progress;
         ConsumerTurn turn;
         Reply reply;
         long since;
         long until;
         boolean retry;
-        boolean apart;
+        boolean onDedicatedThread;
         boolean stuck;
     }
 
@@ -106,7 +106,7 @@ final class ModelNode {
     /** Runs until ten minutes after the last event. Throws an {@link AssertionError} if a promise is broken. */
     ModelNode run() {
         for (long end = arrivals.getLast().at() + 600_000; now < end; now = nextChange()) {
-            List.copyOf(running).forEach(this::watch);
+            List.copyOf(running).forEach(this::supervision);
             while (!arrivals.isEmpty() && arrivals.peek().at() <= now) {
                 arrive(new Event(arrivals.remove()));
             }
@@ -161,8 +161,8 @@ final class ModelNode {
         int shared = 0;
         int young = 0;
         for (ModelCall call : running) {
-            shared += call.apart ? 0 : 1;
-            young += call.apart || now - call.since >= SLOW_AFTER ? 0 : 1;
+            shared += call.onDedicatedThread ? 0 : 1;
+            young += call.onDedicatedThread || now - call.since >= SLOW_AFTER ? 0 : 1;
         }
         return young < traffic.concurrency() && shared < traffic.concurrency() + SPARE_THREADS;
     }
@@ -181,21 +181,22 @@ final class ModelNode {
             queue.add(event);
             return false;
         }
-        call.entry = entry(event);
-        CallVerdict refusal = call.turn.enter(
-                call.entry.next(Optional.empty(), call.turn.isFree()).last());
+        call.progress = progress(event);
+        CallVerdict refusal = call.turn
+                .enter(call.progress.next(Optional.empty(), call.turn.isFree()).last())
+                .orElse(null);
         if (refusal == null) {
             begin(call);
         } else if (refusal == CallVerdict.NotCalled.DEFERRED) {
             queue.addFirst(event);
             return false;
         } else {
-            settle(event, call.entry.after(refusal));
+            settle(event, call.progress.after(refusal));
         }
         return true;
     }
 
-    private ConsumerProgress entry(Event event) {
+    private ConsumerProgress progress(Event event) {
         var retry = new RelayConfig.Retry(traffic.attempts(), Duration.ofSeconds(1), Duration.ofMinutes(5));
         EventOrigin source = event.kind == CallSubject.Kind.EVENT ? EventOrigin.LOCAL : EventOrigin.PARKED_COPY;
         return new ConsumerProgress(
@@ -209,14 +210,14 @@ final class ModelNode {
         call.reply = traffic.reply(call.event.arrival, call.event.calls++, now);
         call.since = now;
         call.until = now + Math.min(call.reply.millis, traffic.timeout());
-        call.apart = call.turn.runsApart(0);
+        call.onDedicatedThread = call.turn.needsDedicatedThread(0);
         running.add(call);
         promises.began(call, now);
     }
 
     /** Does what the watchdog does, and ends the call when that is due. The event of a stuck call gets no other. */
-    private void watch(ModelCall call) {
-        call.apart = call.apart || call.turn.runsApart((now - call.since) * MILLI);
+    private void supervision(ModelCall call) {
+        call.onDedicatedThread = call.onDedicatedThread || call.turn.needsDedicatedThread((now - call.since) * MILLI);
         if (now < call.until) {
             return;
         }
@@ -235,7 +236,7 @@ final class ModelNode {
             }
         } else {
             var failure = new CallVerdict.Failure(CallVerdict.Kind.FAILED, "billing", cause);
-            settle(call.event, call.entry.after(call.turn.failed(failure, call.entry)));
+            settle(call.event, call.progress.after(call.turn.failed(failure, call.progress)));
         }
         call.turn.leave();
         running.remove(call);

@@ -107,7 +107,8 @@ class LocalDestinationTest {
         scheduler.start();
         AtomicInteger runs = new AtomicInteger();
 
-        assertThat(outcome(watch -> runs.incrementAndGet() == 1 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE))
+        assertThat(outcome(supervision ->
+                        runs.incrementAndGet() == 1 ? CallVerdict.NotCalled.STORE_FOUND : CallVerdict.DONE))
                 .isEqualTo(SendResult.ACKED);
         assertThat(runs).hasValue(2);
     }
@@ -117,7 +118,7 @@ class LocalDestinationTest {
         scheduler.start();
         IOException cause = new IOException();
 
-        Decided nack = (Decided) outcome(watch -> TestDeliveries.failure(cause));
+        Decided nack = (Decided) outcome(supervision -> TestDeliveries.failure(cause));
 
         assertThat(nack.receiver()).isEqualTo("shop.Billing.on");
         assertThat(nack.cause()).isSameAs(cause);
@@ -142,7 +143,7 @@ class LocalDestinationTest {
         NextAction wait = action(NextAction.Type.WAIT, Kind.WAIT, 9);
         NextAction retry = action(NextAction.Type.RETRY, Kind.FAILED, 4);
         NextAction last = action(NextAction.Type.QUARANTINE, Kind.PERMANENT, 0);
-        NextAction outage = action(NextAction.Type.SUSPEND, Kind.OUTAGE, 1);
+        NextAction outage = action(NextAction.Type.WAIT_FOR_STORE, Kind.OUTAGE, 1);
 
         assertThat(nack(true, wait)).isEqualTo("WAIT WAIT PT9S");
         assertThat(nack(true, wait, retry)).isEqualTo("FAILED ATTEMPT PT9S");
@@ -156,7 +157,7 @@ class LocalDestinationTest {
     void anAbandonedDeliveryCostsNoAttempt() {
         scheduler.start();
 
-        assertThat(outcome(watch -> CallVerdict.ABANDONED)).isEqualTo(SendResult.ABORTED);
+        assertThat(outcome(supervision -> CallVerdict.ABANDONED)).isEqualTo(SendResult.ABORTED);
     }
 
     @Test
@@ -164,8 +165,8 @@ class LocalDestinationTest {
         Call call = TestCalls.of("1");
         AtomicBoolean begun = new AtomicBoolean();
         CompletableFuture<Void> release = new CompletableFuture<>();
-        LocalDestination destination = destination(watch -> {
-            watch.begin(call, CallTerms.ORDINARY);
+        LocalDestination destination = destination(supervision -> {
+            supervision.begin(call, CallTerms.ORDINARY);
             begun.set(true);
             release.join();
             return CallVerdict.DONE;
@@ -188,7 +189,7 @@ class LocalDestinationTest {
 
     @Test
     void theEngineIsWokenWhenThereIsCapacity() {
-        LocalDestination destination = destination(watch -> CallVerdict.DONE);
+        LocalDestination destination = destination(supervision -> CallVerdict.DONE);
         AtomicInteger capacity = new AtomicInteger();
         destination.onCapacity(() -> capacity.set(destination.capacity()));
 
@@ -200,7 +201,7 @@ class LocalDestinationTest {
     @Test
     void anEventThatNoConsumerKnowsIsKept() {
         Destinations.Kept kept =
-                destination(watch -> CallVerdict.DONE).whyKept(event).orElseThrow();
+                destination(supervision -> CallVerdict.DONE).whyKept(event).orElseThrow();
 
         assertThat(kept.kind()).isEqualTo(Failed.UNKNOWN_TYPE);
         assertThat(kept.reason()).isEqualTo("unknown");
@@ -208,7 +209,7 @@ class LocalDestinationTest {
 
     @Test
     void onceTheClaimHasEndedTheStoreIsAskedWhetherTheRowIsUnchanged() {
-        Destination.Sends claim = send(destination(watch -> CallVerdict.DONE), 0);
+        Destination.Sends claim = send(destination(supervision -> CallVerdict.DONE), 0);
         LocalRow row = rows.get(0);
         assertThat(row.isUnchanged()).isTrue();
 
@@ -221,7 +222,7 @@ class LocalDestinationTest {
 
     @Test
     void theClaimTellsWhetherARowIsUntried() {
-        LocalDestination destination = destination(watch -> CallVerdict.DONE);
+        LocalDestination destination = destination(supervision -> CallVerdict.DONE);
 
         send(destination, 0);
         send(destination, 1);
@@ -238,7 +239,7 @@ class LocalDestinationTest {
 
     @Test
     void aParkedEventWakesTheRelay() {
-        LocalDestination destination = destination(watch -> CallVerdict.DONE);
+        LocalDestination destination = destination(supervision -> CallVerdict.DONE);
         List<ShardId> woken = new ArrayList<>();
         destination.onStored(woken::add);
 

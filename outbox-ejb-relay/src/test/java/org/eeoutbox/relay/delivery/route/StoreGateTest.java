@@ -20,7 +20,6 @@ import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
-import org.eeoutbox.relay.delivery.schedule.JobGate;
 import org.eeoutbox.relay.delivery.schedule.JobSource;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +66,7 @@ class StoreGateTest {
         }
 
         @Override
-        public DeliveryJob.Next run(CallSupervision watch) {
+        public DeliveryJob.Next run(CallSupervision supervision) {
             begun.add(name);
             body.run();
             return DeliveryJob.Next.finish(() -> {});
@@ -171,7 +170,7 @@ class StoreGateTest {
 
     @Test
     void callsThatRunApartDoNotCountAgainstTheirTenantButPutItsStoreInDoubt() {
-        TenantGate tenants = new TenantGate(JobGate.OPEN, settings, 1, clock::get);
+        TenantGate tenants = new TenantGate((task, source) -> true, settings, 1, clock::get);
         for (int call = 0; call < 6; call++) {
             Work work = new Work("a" + call, acme, () -> {}, false);
             boolean wasSlow = call % 2 == 0;
@@ -179,11 +178,11 @@ class StoreGateTest {
             if (wasSlow) {
                 tenants.becameSlow(work);
             }
-            tenants.movedApart(work, wasSlow);
+            tenants.movedToDedicatedThread(work, wasSlow);
         }
 
         Work hanging = new Work("hanging", acme, () -> {}, false);
-        new TenantGate(gate, settings, 1, clock::get).movedApart(hanging, false);
+        new TenantGate(gate, settings, 1, clock::get).movedToDedicatedThread(hanging, false);
         assertThat(gate.mayStart(hanging, source)).isFalse();
     }
 

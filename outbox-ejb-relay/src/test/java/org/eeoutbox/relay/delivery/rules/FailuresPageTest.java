@@ -70,14 +70,14 @@ class FailuresPageTest {
         Rules rules = new Rules(source, onFailure, POLICY, () -> 1);
         Failure failure = new Failure(kind, "billing", new IOException(), Duration.ofSeconds(1));
         Set<String> steps = new LinkedHashSet<>();
-        AttemptCounts tally = new AttemptCounts(0, 0, 0, 0);
+        AttemptCounts counts = new AttemptCounts(0, 0, 0, 0);
         for (int call = 0; call < ATTEMPTS; call++) {
-            NextAction action = rules.decide(failure, tally);
+            NextAction action = rules.decide(failure, counts);
             switch (action.type()) {
                 case PARK -> {
                     return "parked, " + steps(kind, EventOrigin.PARKED_COPY, onFailure);
                 }
-                case RETRY_FOR_EVER, SUSPEND -> {
+                case RETRY_FOR_EVER, WAIT_FOR_STORE -> {
                     return "retried for ever";
                 }
                 case RETRY -> steps.add("retried");
@@ -90,7 +90,7 @@ class FailuresPageTest {
             if (action.givesUp()) {
                 break;
             }
-            tally = tally.after(failure, action);
+            counts = counts.after(failure, action);
         }
         return String.join(", ", steps);
     }

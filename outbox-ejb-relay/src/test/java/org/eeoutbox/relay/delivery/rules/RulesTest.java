@@ -59,7 +59,7 @@ class RulesTest {
             ABANDONED        | *                 | *               | 0      | RELEASE        | PT0S     | 0
             STORE_FOUND      | *                 | *               | 0      | POSTPONE       | PT0S     | 0
             STILL_CALLED     | *                 | *               | 50     | POSTPONE       | PT1S     | 0
-            YIELDS           | PARKED_COPY       | PARK            | 50     | POSTPONE       | PT1S     | 0
+            HELD_BACK        | PARKED_COPY       | PARK            | 50     | POSTPONE       | PT1S     | 0
             DEFERRED         | *                 | *               | 50     | POSTPONE       | PT0S     | 0
             DIVERTED         | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
             CIRCUIT_OPEN     | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
@@ -78,17 +78,17 @@ class RulesTest {
             LOST_CONNECTION  | *                 | *               | 0      | REPEAT         | PT0S     | 0
             LOST_CONNECTION  | *                 | RETRY+SKIP+NACK | 1      | RETRY          | PT1S     | 1
             LOST_AND_WAIT    | *                 | RETRY+SKIP+NACK | 1      | WAIT           | PT90S    | 0
-            OUTAGE           | *                 | *               | 0      | SUSPEND        | PT1S     | 0
-            OUTAGE           | *                 | *               | 3      | SUSPEND        | PT8S     | 0
-            OUTAGE           | *                 | *               | 50     | SUSPEND        | PT30S    | 0
-            UNAVAILABLE      | BROKER            | RETRY+SKIP+NACK | 50     | SUSPEND        | PT30S    | 0
+            OUTAGE           | *                 | *               | 0      | WAIT_FOR_STORE | PT1S     | 0
+            OUTAGE           | *                 | *               | 3      | WAIT_FOR_STORE | PT8S     | 0
+            OUTAGE           | *                 | *               | 50     | WAIT_FOR_STORE | PT30S    | 0
+            UNAVAILABLE      | BROKER            | RETRY+SKIP+NACK | 50     | WAIT_FOR_STORE | PT30S    | 0
             UNAVAILABLE      | LOCAL             | RETRY+SKIP+NACK | 50     | WAIT           | PT7S     | 0
             UNAVAILABLE      | PARKED_COPY       | *               | 50     | WAIT           | PT7S     | 0
             UNAVAILABLE      | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
             WAIT             | *                 | RETRY+SKIP+NACK | 50     | WAIT           | PT90S    | 0
             WAIT             | PARKED_COPY       | PARK            | 50     | WAIT           | PT90S    | 0
             WAIT             | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
-            NO_TENANT        | BROKER            | RETRY+SKIP+NACK | 50     | SUSPEND        | PT30S    | 0
+            NO_TENANT        | BROKER            | RETRY+SKIP+NACK | 50     | WAIT_FOR_STORE | PT30S    | 0
             NO_TENANT        | LOCAL             | RETRY+SKIP+NACK | 0      | RETRY          | PT1S     | 1
             NO_TENANT        | PARKED_COPY       | PARK            | 9      | QUARANTINE     | PT0S     | 10
             NO_TENANT        | BROKER+LOCAL      | PARK            | 0      | PARK           | PT0S     | 0
@@ -129,11 +129,11 @@ class RulesTest {
     }
 
     private static AttemptCounts after(Rules rules, CallVerdict verdict, int times) {
-        AttemptCounts tally = new AttemptCounts(0, 0, 0, 0);
+        AttemptCounts counts = new AttemptCounts(0, 0, 0, 0);
         for (int i = 0; i < times; i++) {
-            tally = tally.after(verdict, rules.decide(verdict, tally));
+            counts = counts.after(verdict, rules.decide(verdict, counts));
         }
-        return tally;
+        return counts;
     }
 
     @Test
@@ -143,10 +143,10 @@ class RulesTest {
             for (OnFailure onFailure : OnFailure.values()) {
                 Rules rules = new Rules(source, onFailure, RetryPolicy.of(DEFAULTS), () -> 1);
                 for (int before = 0; before < 12; before++) {
-                    AttemptCounts tally = after(rules, failed, before);
-                    assertThat(rules.isLastAttempt(tally))
+                    AttemptCounts counts = after(rules, failed, before);
+                    assertThat(rules.isLastAttempt(counts))
                             .as("%s with %s after %s", source, onFailure, before)
-                            .isEqualTo(rules.decide(failed, tally).givesUp());
+                            .isEqualTo(rules.decide(failed, counts).givesUp());
                 }
             }
         }

@@ -37,14 +37,14 @@ class ClockJumpTest {
         AtomicBoolean retried = new AtomicBoolean();
         source.submit(
                 name,
-                watch -> retried.getAndSet(true)
+                supervision -> retried.getAndSet(true)
                         ? DeliveryJob.Next.finish(() -> finished.add(name))
                         : DeliveryJob.Next.retryAfter(delay.toNanos()));
     }
 
     /** Runs behind all jobs that are ready. */
     private void finish(String name) {
-        source.submit(name, watch -> DeliveryJob.Next.finish(() -> finished.add(name)));
+        source.submit(name, supervision -> DeliveryJob.Next.finish(() -> finished.add(name)));
         await().atMost(Duration.ofMinutes(1)).until(() -> finished.contains(name));
     }
 

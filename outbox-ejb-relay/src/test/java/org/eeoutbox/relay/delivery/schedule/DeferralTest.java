@@ -25,7 +25,7 @@ class DeferralTest {
     private static final CallTerms SUSPECT = new CallTerms() {
 
         @Override
-        public boolean runsApart(long elapsedNanos) {
+        public boolean needsDedicatedThread(long elapsedNanos) {
             return true;
         }
     };
@@ -52,7 +52,7 @@ class DeferralTest {
                 }
 
                 @Override
-                public void movedApart(DeliveryJob.Task task, boolean wasSlow) {
+                public void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {
                     steps.add("apart " + wasSlow);
                 }
             });
@@ -70,18 +70,19 @@ class DeferralTest {
     }
 
     private DeliveryJob submitCopy(String id) {
-        return copies.submit(id, watch -> {
+        return copies.submit(id, supervision -> {
             runs.incrementAndGet();
             boolean hasRoom = room.tryAcquire();
-            CallSupervision.Admission admission = watch.begin(TestCalls.of(id), hasRoom ? SUSPECT : CallTerms.ORDINARY);
+            CallSupervision.Admission admission =
+                    supervision.begin(TestCalls.of(id), hasRoom ? SUSPECT : CallTerms.ORDINARY);
             if (admission == CallSupervision.Admission.GRANTED && !hasRoom) {
-                watch.end();
-                watch.defer(() -> room.availablePermits() > 0);
+                supervision.end();
+                supervision.defer(() -> room.availablePermits() > 0);
                 return DeliveryJob.Next.retryAfter(0);
             }
             if (admission == CallSupervision.Admission.GRANTED) {
                 gate.acquireUninterruptibly();
-                watch.end();
+                supervision.end();
                 room.release();
             }
             return DeliveryJob.Next.finish(() -> steps.add(id + " " + admission));
@@ -95,18 +96,18 @@ class DeferralTest {
         DeliveryJob second = submitCopy("2");
         eventually(() -> scheduler.isDeferred(second));
 
-        events.submit("event", watch -> DeliveryJob.Next.finish(() -> steps.add("event")));
+        events.submit("event", supervision -> DeliveryJob.Next.finish(() -> steps.add("event")));
 
         eventually(() -> steps.contains("event"));
         assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(0, 1);
         assertThat(List.of(copies.hasDeferredJobs(), events.hasDeferredJobs())).containsExactly(true, false);
         assertThat(runs).hasValue(2);
-        assertThat(scheduler.callsApart()).isOne();
+        assertThat(scheduler.callsOnDedicatedThreads()).isOne();
         gate.release(2);
         eventually(() -> steps.contains("2 GRANTED") && steps.contains("1 GRANTED"));
         assertThat(List.of(copies.capacity(), events.capacity())).containsExactly(1, 1);
         assertThat(copies.hasDeferredJobs()).isFalse();
-        assertThat(scheduler.callsApart()).isZero();
+        assertThat(scheduler.callsOnDedicatedThreads()).isZero();
         assertThat(steps).contains("apart false").doesNotContain("slow");
     }
 
@@ -119,16 +120,16 @@ class DeferralTest {
 
         scheduler.cancel(second);
 
-        eventually(() -> steps.contains("2 WITHDRAWN"));
+        eventually(() -> steps.contains("2 CANCELLED"));
     }
 
     @Test
     void aJobRunsAgainWhenItsConditionHoldsAndAtTheLatestAfterTenSeconds() {
         AtomicBoolean due = new AtomicBoolean();
         scheduler.start();
-        DeliveryJob job = copies.submit("1", watch -> {
+        DeliveryJob job = copies.submit("1", supervision -> {
             due.set(false);
-            watch.defer(due::get);
+            supervision.defer(due::get);
             runs.incrementAndGet();
             return DeliveryJob.Next.retryAfter(0);
         });

@@ -12,8 +12,8 @@ class JobRunTest {
 
     private static final long SECOND = 1_000_000_000;
 
-    private final DeliveryJob job = new DeliveryJob(null, "lane", watch -> DeliveryJob.Next.retryAfter(0));
-    private final JobRun run = new JobRun(job, Thread.currentThread(), 10 * SECOND);
+    private final DeliveryJob job = new DeliveryJob(null, "lane", supervision -> DeliveryJob.Next.retryAfter(0));
+    private final JobRun run = new JobRun(job, null, Thread.currentThread(), 10 * SECOND);
 
     @AfterEach
     void clearInterrupt() {
@@ -77,21 +77,21 @@ class JobRunTest {
     void onlyTheSameMethodWithTheSameEventIsStuck() {
         Call call = TestCalls.of("shop.Billing.on", "1", new byte[] {1});
         run.begin(call, CallTerms.ORDINARY, 10 * SECOND);
-        assertThat(run.isStuckIn(call)).isFalse();
+        assertThat(run.isAbandonedIn(call)).isFalse();
 
         run.abandoned = true;
-        assertThat(run.isStuckIn(TestCalls.of("shop.Billing.on", "1", new byte[] {1})))
+        assertThat(run.isAbandonedIn(TestCalls.of("shop.Billing.on", "1", new byte[] {1})))
                 .isTrue();
-        assertThat(run.isStuckIn(TestCalls.of("shop.Audit.on", "1", new byte[] {1})))
+        assertThat(run.isAbandonedIn(TestCalls.of("shop.Audit.on", "1", new byte[] {1})))
                 .isFalse();
-        assertThat(run.isStuckIn(TestCalls.of("shop.Billing.on", "2", new byte[] {1})))
+        assertThat(run.isAbandonedIn(TestCalls.of("shop.Billing.on", "2", new byte[] {1})))
                 .isFalse();
-        assertThat(run.isStuckIn(TestCalls.of("shop.Billing.on", "1", new byte[] {2})))
+        assertThat(run.isAbandonedIn(TestCalls.of("shop.Billing.on", "1", new byte[] {2})))
                 .as("a repaired event")
                 .isFalse();
 
         job.cancelled = true;
-        assertThat(run.isStuckIn(call)).isFalse();
+        assertThat(run.isAbandonedIn(call)).isFalse();
     }
 
     @Test

@@ -21,10 +21,11 @@ class LeftBehindCallTest {
             jobs,
             TestSettings.of(OnFailure.PARK, OptionalInt.empty(), Duration.ofSeconds(5), 1, Optional.empty()),
             Batcher.NONE,
-            JobGate.OPEN);
+            (task, source) -> true);
 
     private static JobRun newRun() {
-        return new JobRun(new DeliveryJob(null, "lane", watch -> DeliveryJob.Next.retryAfter(0)), new Thread(), 0);
+        return new JobRun(
+                new DeliveryJob(null, "lane", supervision -> DeliveryJob.Next.retryAfter(0)), null, new Thread(), 0);
     }
 
     /** STILL_RUNNING uses one of the copy's attempts without a call. */
@@ -34,7 +35,7 @@ class LeftBehindCallTest {
         JobRun leftBehind = newRun();
         leftBehind.begin(call, CallTerms.ORDINARY, 0);
         leftBehind.abandoned = true;
-        threads.addSlow(1);
+        threads.addReplaced(1);
         jobs.runs.add(leftBehind);
         JobRun copy = newRun();
         assertThat(watchdog.begin(copy, call, CallTerms.ORDINARY, 60 * SECOND))

@@ -53,8 +53,8 @@ class SchedulerThreadsTest {
         }
 
         @Override
-        public DeliveryJob.Next run(CallSupervision watch) {
-            if (watch.begin(call, CallTerms.ORDINARY) != CallSupervision.Admission.GRANTED) {
+        public DeliveryJob.Next run(CallSupervision supervision) {
+            if (supervision.begin(call, CallTerms.ORDINARY) != CallSupervision.Admission.GRANTED) {
                 return DeliveryJob.Next.finish(() -> {});
             }
             steps.add("begin " + id);
@@ -64,7 +64,7 @@ class SchedulerThreadsTest {
                 steps.add("interrupted " + id);
                 Thread.currentThread().interrupt();
             }
-            if (!watch.end()) {
+            if (!supervision.end()) {
                 return DeliveryJob.Next.finish(() -> {});
             }
             return DeliveryJob.Next.finish(() -> steps.add("end " + id + (Thread.interrupted() ? " interrupted" : "")));
@@ -244,9 +244,9 @@ class SchedulerThreadsTest {
     void aJobIsNoLongerInACallOnceThatHasEnded() {
         start(1, 0);
         Semaphore release = new Semaphore(0);
-        DeliveryJob job = source.submit("lane", watch -> {
-            watch.begin(TestCalls.of("1"), CallTerms.ORDINARY);
-            watch.end();
+        DeliveryJob job = source.submit("lane", supervision -> {
+            supervision.begin(TestCalls.of("1"), CallTerms.ORDINARY);
+            supervision.end();
             steps.add("between calls");
             release.acquireUninterruptibly();
             return DeliveryJob.Next.finish(() -> {});
@@ -264,13 +264,13 @@ class SchedulerThreadsTest {
         try (TestLog log = new TestLog()) {
             start(1, 0);
             AtomicBoolean thrown = new AtomicBoolean();
-            source.submit("lane", watch -> {
+            source.submit("lane", supervision -> {
                 if (!thrown.getAndSet(true)) {
                     throw new StackOverflowError();
                 }
                 return DeliveryJob.Next.finish(() -> steps.add("first"));
             });
-            source.submit("lane", watch -> DeliveryJob.Next.finish(() -> steps.add("second")));
+            source.submit("lane", supervision -> DeliveryJob.Next.finish(() -> steps.add("second")));
             Blocking other = running("other");
 
             advance(Duration.ofSeconds(1));
@@ -350,7 +350,7 @@ class SchedulerThreadsTest {
     void aCallThatOutlivesItsApplicationReportsNoError() {
         start(1, 0);
         Semaphore undeployed = new Semaphore(0);
-        source.submit("1", watch -> {
+        source.submit("1", supervision -> {
             steps.add("begin");
             undeployed.acquireUninterruptibly();
             throw new NoClassDefFoundError("shop/Billing");
@@ -396,7 +396,7 @@ class SchedulerThreadsTest {
     /** Its first run asks for a pause. */
     private DeliveryJob.Task pausing(String id, Duration pause) {
         AtomicBoolean paused = new AtomicBoolean();
-        return watch -> paused.getAndSet(true)
+        return supervision -> paused.getAndSet(true)
                 ? DeliveryJob.Next.finish(() -> steps.add(id))
                 : DeliveryJob.Next.retryAfter(pause.toNanos());
     }

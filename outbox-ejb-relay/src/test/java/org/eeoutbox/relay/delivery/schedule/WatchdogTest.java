@@ -57,9 +57,9 @@ class WatchdogTest {
         }
 
         @Override
-        public DeliveryJob.Next run(CallSupervision watch) {
-            CallSupervision.Admission admission = timedOut ? null : watch.begin(call, CallTerms.ORDINARY);
-            if (admission == CallSupervision.Admission.WITHDRAWN) {
+        public DeliveryJob.Next run(CallSupervision supervision) {
+            CallSupervision.Admission admission = timedOut ? null : supervision.begin(call, CallTerms.ORDINARY);
+            if (admission == CallSupervision.Admission.CANCELLED) {
                 return DeliveryJob.Next.finish(() -> {});
             } else if (admission == CallSupervision.Admission.STILL_RUNNING) {
                 steps.add(name + " refused");
@@ -67,7 +67,7 @@ class WatchdogTest {
                 steps.add(name + " called");
                 gate.acquireUninterruptibly(hangs ? 1 : 0);
                 steps.add(name + " returned");
-                if (!watch.end()) {
+                if (!supervision.end()) {
                     return DeliveryJob.Next.finish(() -> {});
                 }
                 steps.add(name + " went on");
