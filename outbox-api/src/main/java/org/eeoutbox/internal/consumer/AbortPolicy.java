@@ -6,7 +6,7 @@ import org.eeoutbox.internal.config.SettingValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What becomes of a call that returns although the database has aborted its transaction.
+ * Decides whether a consumer's call fails if it returns normally although the database has aborted its transaction.
  *
  * @param key the setting, for messages
  * @param accepts whether the call succeeds, without its writes
@@ -20,9 +20,9 @@ public record AbortPolicy(String key, boolean accepts) {
     }
 
     /**
-     * Reads the setting.
+     * Reads an {@code aborted-transaction} setting.
      *
-     * @param config the application's
+     * @param config the application's configuration
      * @param key the full key
      * @return {@code fail} unless the key is set
      */

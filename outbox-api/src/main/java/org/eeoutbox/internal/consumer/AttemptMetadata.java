@@ -6,7 +6,7 @@ import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An event's metadata as one call sees it.
+ * An event's metadata together with the attempt number of one consumer call.
  *
  * @param event the metadata without the attempt
  * @param attempt counts from 1
@@ -19,10 +19,10 @@ public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Ru
     /**
      * Rejects an attempt below 1.
      *
-     * @param event see the record
-     * @param attempt see the record
-     * @param last see the record
-     * @param onLast see the record
+     * @param event the metadata without the attempt
+     * @param attempt the attempt's number, counted from 1
+     * @param last whether an ordinary failure would end the retries
+     * @param onLast runs whenever {@link #isLastAttempt} returns {@code true}
      */
     public AttemptMetadata {
         if (attempt < 1) {

@@ -12,34 +12,40 @@ import java.util.TreeMap;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
-/** Metadata whose message may have more than attributes and text headers. Parked copies store the details under their names. */
+/**
+ * Event metadata with the details of a broker's record, such as its key, its offset and its binary headers. A parked
+ * copy stores each detail under its name.
+ */
 @NullMarked
 public interface BrokerRecord extends EventMetadata {
 
-    /** The detail with a key that is text. */
+    /** The name in {@link #details()} of a record key that is text. */
     String KEY = "key";
 
-    /** The detail with any other key. */
+    /** The name in {@link #details()} of a binary record key, whose value is in Base64. */
     String BINARY_KEY = "key.base64";
 
-    /** Followed by its index, a header that is binary, repeated or without a value: its name, a colon and Base64. */
+    /**
+     * The name prefix in {@link #details()} of a header that is binary, repeated or without a value. The header's index
+     * follows the prefix, and the value is the header's name, a colon and Base64.
+     */
     String RAW_HEADER = "raw.";
 
-    /** A regular expression for the names of all details. */
+    /** A regular expression that matches every name in {@link #details()}. */
     String DETAILS = "key|key\\.base64|topic|partition|offset|timestamp|raw\\.[0-9]{1,9}";
 
     /**
-     * Lists what else has to be kept with the record.
+     * Lists the record's data that is neither an attribute nor a text header.
      *
-     * @return its key and its place in the broker, and headers that are repeated or binary
+     * @return the key, topic, partition, offset and timestamp, and the repeated or binary headers, by name
      */
     Map<String, String> details();
 
     /**
-     * Lists the details of any event.
+     * Lists the {@linkplain #details() broker details} of metadata that need not implement this interface.
      *
-     * @param event its metadata
-     * @return empty unless it has a key or a place
+     * @param event the event's metadata
+     * @return empty unless the event has a key, topic, partition or offset
      */
     static Map<String, String> detailsOf(EventMetadata event) {
         if (event instanceof BrokerRecord record) {
@@ -70,7 +76,7 @@ public interface BrokerRecord extends EventMetadata {
         });
         for (String header : raw.values()) {
             int split = header.lastIndexOf(':');
-            // Otherwise the colon belongs to the name of a header that has no value.
+            // If the text before the colon names no header, the colon is part of the name of a header without a value.
             if (split >= 0 && headers.containsKey(header.substring(0, split))) {
                 headers.put(header.substring(0, split), Base64.getDecoder().decode(header.substring(split + 1)));
             }

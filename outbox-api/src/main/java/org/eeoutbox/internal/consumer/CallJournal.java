@@ -14,48 +14,48 @@ import org.jspecify.annotations.NullMarked;
 public interface CallJournal {
 
     /**
-     * Records that a node runs.
+     * Records that a node is still running.
      *
-     * @param node new for each start
-     * @param channels those that it consumes
+     * @param node the node's id, which is new for each start
+     * @param channels the channels that the node consumes
      */
     void renew(UUID node, Set<String> channels);
 
     /**
      * Finds the nodes that have not stopped cleanly, including those that still run.
      *
-     * @param channels of which they must consume at least one
-     * @return when each was last renewed
+     * @param channels only nodes that consume at least one of these channels are returned
+     * @return the time of each node's last renewal, by node id
      */
     Map<UUID, Instant> nodes(Set<String> channels);
 
     /**
      * Removes a node with its calls, and any rows that are older than a week.
      *
-     * @param node one that has stopped
+     * @param node the id of a node that has stopped
      */
     void remove(UUID node);
 
     /**
-     * Counts the latest calls with one event that have never ended.
+     * Counts how many times in a row a JVM has died during a consumer's call with one event.
      *
      * @param call identifies the event and its consumer
-     * @param node the one that asks, whose own call does not count
-     * @return zero if the latest has ended
+     * @param node the id of the asking node, whose own running call does not count
+     * @return the count; zero if the latest call has ended
      */
     int crashes(UUID call, UUID node);
 
     /**
-     * Records a call in place of the earlier one.
+     * Records that a call begins, replacing any earlier record for the same event and consumer.
      *
      * @param call identifies the event and its consumer
-     * @param node the one that makes it
-     * @param crashes the count before this call
+     * @param node the id of the node that makes the call
+     * @param crashes the number of crashes before this call
      */
     void begin(UUID call, UUID node, int crashes);
 
     /**
-     * Removes a call and its count.
+     * Records that a call has ended, by deleting its row and its crash count.
      *
      * @param call identifies the event and its consumer
      */

@@ -33,7 +33,7 @@ public final class CallOutcome {
     private volatile @Nullable SharedTransaction shared;
 
     /**
-     * Begins a call.
+     * Creates the outcome of a call that has no timeout or other channel settings.
      *
      * @param method the consumer
      */
@@ -42,12 +42,12 @@ public final class CallOutcome {
     }
 
     /**
-     * Begins a call on a channel.
+     * Creates the outcome of a call under its channel's settings.
      *
      * @param method the consumer
      * @param rollsBack selects the exceptions after which the transaction must not commit, whatever the method declares
-     * @param abortPolicy the channel's
-     * @param timeout the channel's, if it has one
+     * @param abortPolicy the channel's {@code aborted-transaction} setting
+     * @param timeout the channel's call timeout, or null
      */
     public CallOutcome(
             Method method,
@@ -61,7 +61,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Finds how long the call may take.
+     * Returns the call's timeout.
      *
      * @return empty if it has no limit
      */
@@ -70,7 +70,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Finds what the call's channel says about an aborted transaction.
+     * Returns the {@code aborted-transaction} setting of the call's channel.
      *
      * @return empty in a batch, and for a method that a connector calls
      */
@@ -79,7 +79,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Tells whether an exception overrides the method's own rollback rules.
+     * Checks whether an exception forces a rollback, whatever the method's own rollback rules say.
      *
      * @param thrown by the method
      * @return whether its transaction has to roll back
@@ -102,7 +102,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Tells whether the call's transaction has to roll back.
+     * Returns the failure, such as a nack or a timeout, because of which the call's transaction must roll back.
      *
      * @return the reason given to {@link #fail}, if any
      */
@@ -111,9 +111,10 @@ public final class CallOutcome {
     }
 
     /**
-     * Notes that the method is about to run in a transaction. If an interceptor retries it, the last one counts.
+     * Records that the method is about to run in a transaction. If an interceptor retries the method, only the last
+     * transaction counts.
      *
-     * @return to be run if that transaction commits
+     * @return a callback to run if that transaction commits
      */
     public synchronized Runnable enterTransaction() {
         AtomicBoolean current = new AtomicBoolean();
@@ -127,7 +128,7 @@ public final class CallOutcome {
     }
 
     /**
-     * Tells a transaction's timeout from other failures.
+     * Checks whether the server has rolled the transaction back while the method ran, as at a transaction timeout.
      *
      * @return whether {@link #noteEarlyRollback} was called
      */
@@ -136,9 +137,9 @@ public final class CallOutcome {
     }
 
     /**
-     * Makes this a call of a batch. It then ends before its transaction does.
+     * Makes this call part of a batch, so that it ends before its transaction commits.
      *
-     * @param transaction the batch's
+     * @param transaction the batch's transaction
      */
     public void join(SharedTransaction transaction) {
         shared = transaction;
@@ -154,25 +155,26 @@ public final class CallOutcome {
     }
 
     /**
-     * Notes whether the inbox keeps the event from the method.
+     * Records whether the inbox has skipped the consumer method, as it does for a duplicate.
      *
-     * @param ignored true until the method begins
+     * @param ignored true from the start of the inbox's check until the method begins
      */
     public void setIgnored(boolean ignored) {
         this.ignored = ignored;
     }
 
     /**
-     * Tells a duplicate from a call that shows how the consumer is doing.
+     * Checks whether the inbox has skipped the consumer method. Such a call shows nothing about the consumer's health.
      *
-     * @return whether the inbox has kept the event from the method
+     * @return true if the event has reached the inbox but not the method, as a duplicate does
      */
     public boolean isIgnored() {
         return ignored;
     }
 
     /**
-     * Notes the inbox's result, which an interceptor further out might swallow. The last one counts.
+     * Records the inbox's result, since an outer interceptor might swallow its exception. After a retry, the last
+     * result counts.
      *
      * @param thrown {@code null} if the event was processed or is a duplicate
      */
@@ -204,7 +206,7 @@ public final class CallOutcome {
      * Ends the call after the outermost interceptor has returned. Waits for a returned stage.
      *
      * @param result the return value
-     * @param hasFallback whether the method declares what to do instead of a failed call
+     * @param hasFallback whether the method has a {@code @Fallback}
      * @throws Exception unless the call has succeeded
      */
     public void end(@Nullable Object result, boolean hasFallback) throws Exception {

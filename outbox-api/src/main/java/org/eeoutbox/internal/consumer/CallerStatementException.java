@@ -4,8 +4,9 @@ import org.eeoutbox.OutboxStoreException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A statement has failed for a reason that the API's caller may have caused, such as a transaction that it has left idle for too
- * long. Unlike its superclass, this is no proof of an outage, so it is judged like a failure of a consumer's own SQL.
+ * Thrown when a statement fails for a reason that the API's caller may have caused, such as a transaction that was left
+ * idle for too long. Unlike its superclass, this is no proof of an outage, so it is classified like a failure of a
+ * consumer's own SQL.
  */
 @NullMarked
 public final class CallerStatementException extends OutboxStoreException {

@@ -7,10 +7,10 @@ import org.jspecify.annotations.NullMarked;
 public interface ClaimedQueues {
 
     /**
-     * Whether the aggregate's queue was {@linkplain Parking.State#EMPTY empty} in the snapshot in which the event was read. A
-     * store learns from these calls which queues to read with the channel's later claims.
+     * Whether the aggregate had {@linkplain Parking.State#EMPTY no parked copies} in the snapshot in which the event
+     * was read. Asking also makes the store check that parking channel in its later claims.
      *
-     * @param channel a consumer's channel
+     * @param channel a consumer's parking channel
      * @return false also if that is not known
      */
     boolean hadEmptyQueue(String channel);

@@ -15,12 +15,13 @@ import org.eeoutbox.Idempotent;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a bean's method says as a consumer, for the delivery engine and the inbox alike. An override keeps the {@code @Incoming} and
- * {@code @Idempotent} of the method that it overrides, unless it has its own. Goes by names, since a server may lack Reactive
- * Messaging.
+ * The annotations and declarations of a consumer method, as both the delivery engine and the inbox read them. An
+ * override keeps the {@code @Incoming} and {@code @Idempotent} of the method that it overrides, unless it has its own.
+ * Annotations are matched by name, since a server may lack Reactive Messaging.
  *
  * @param beanClass the bean's class
- * @param declarations the implementation, then what it overrides or implements, nearest first, and then the bridge methods
+ * @param declarations the implementation, then what it overrides or implements, nearest first, and then the bridge
+ *     methods
  */
 @NullMarked
 public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
@@ -32,7 +33,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
      *
      * @param type the bean's class, or a subclass that the container has generated
      * @param method any of the method's declarations
-     * @return equal for all of them
+     * @return the signature, which is equal for all declarations of the method
      */
     public static ConsumerSignature of(Class<?> type, Method method) {
         return type.isSynthetic()
@@ -41,7 +42,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Finds the implementation.
+     * Returns the bean's implementation of the consumer method.
      *
      * @return the method that a call runs
      */
@@ -50,9 +51,10 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Recognises the method in a view of its bean, which an EJB's class need not implement.
+     * Checks whether another method is this consumer method, possibly in a business interface that the EJB's class does
+     * not implement.
      *
-     * @param other a method of the bean or of such a view
+     * @param other a method of the bean or of one of its views
      * @return whether it has the name and parameters of a declaration
      */
     public boolean matches(Method other) {
@@ -64,7 +66,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     /**
      * Resolves a type variable of one of the bean's supertypes.
      *
-     * @param type any
+     * @param type a type that may be a type variable
      * @return the argument that the bean gives it, or else the type itself
      */
     public Type resolve(Type type) {
@@ -72,7 +74,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Finds out whether the container's subclass of the bean can override the method, as far as its access goes.
+     * Checks whether the method's access modifier lets the container's subclass of the bean override it.
      *
      * @return false also for a package-private method of another package
      */
@@ -83,7 +85,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     /**
      * Finds the method's {@code @Idempotent}.
      *
-     * @return that of the nearest declaration or its class, or else of a class that inherits the method
+     * @return the annotation of the nearest declaration or its class, or else of a class that inherits the method
      */
     public Optional<Idempotent> idempotent() {
         Stream<AnnotatedElement> declared = declarations.stream()
@@ -94,7 +96,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
                 .findFirst();
     }
 
-    /** The bean's class and its superclasses, as far as they have the implementation. */
+    /** Returns the bean's class and its superclasses, up to the one that implements the method. */
     private Stream<Class<?>> heirs() {
         return Stream.<Class<?>>iterate(
                 beanClass,
@@ -115,7 +117,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
                                 idempotent(each, 2).map(Idempotent::value).equals(name));
     }
 
-    /** As in CDI, a stereotype or another binding may carry it. */
+    /** Finds {@code @Idempotent} on an element, or as in CDI on one of its stereotypes or interceptor bindings. */
     private static Optional<Idempotent> idempotent(AnnotatedElement element, int depth) {
         return Optional.ofNullable(element.getAnnotation(Idempotent.class))
                 .or(() -> Stream.of(element.getAnnotations())
@@ -130,7 +132,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     /**
      * Reads the inbox's name for the consumer.
      *
-     * @return that of {@link #idempotent()}
+     * @return the value of the method's {@code @Idempotent}, if it has one
      */
     public Optional<String> idempotentName() {
         return idempotent().map(Idempotent::value);
@@ -164,7 +166,10 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
                 .toList();
     }
 
-    /** The declaration whose messaging annotations count. CDI does not list an interface's abstract methods. */
+    /**
+     * Returns the nearest declaration that has {@code @Incoming}, or else the implementation. Ignores an interface's
+     * abstract methods, which CDI does not list.
+     */
     private Method incoming() {
         return declarations.stream()
                 .filter(each -> !each.getDeclaringClass().isInterface() || !Modifier.isAbstract(each.getModifiers()))
@@ -176,7 +181,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     /**
      * Lists the channels that one annotation names.
      *
-     * @param annotation any
+     * @param annotation any annotation
      * @return empty unless it is {@code @Incoming}, or the container of repeated ones
      */
     public static List<String> channels(Annotation annotation) {
@@ -195,8 +200,8 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     /**
      * Recognises {@code @Incoming}.
      *
-     * @param annotation any
-     * @return also for the container of repeated ones
+     * @param annotation any annotation
+     * @return true for {@code @Incoming}, and for the container of repeated ones
      */
     public static boolean isIncoming(Annotation annotation) {
         String name = annotation.annotationType().getName();
@@ -250,7 +255,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Looks for annotations.
+     * Checks whether the consumer has any of the given annotations.
      *
      * @param names their full names
      * @return whether the implementation or its class has one of them

@@ -10,11 +10,12 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes a call from the delivery engine to the outbox's interceptors, past the method's signature.
+ * The consumer call that is running on this thread. Passes the event from the delivery engine to the outbox's
+ * interceptors, since the method's parameters may not carry it.
  *
  * @param signature the consumer
  * @param metadata its event
- * @param outcome collects how the call goes
+ * @param outcome records whether the call succeeds
  * @param request the id of the operator's {@link ReprocessRequest} that the call carries out, if it does
  */
 @NullMarked
@@ -58,9 +59,9 @@ public record CurrentDelivery(
     }
 
     /**
-     * Tells the duplicate check before a consumer's method from the consumer's own use of the inbox.
+     * Distinguishes the duplicate check before a consumer's method from the consumer's own use of the inbox.
      *
-     * @return whether this thread's call has reached its inbox, which has not let it through to the method
+     * @return whether this thread's call has reached the inbox, but not yet the method
      */
     public static boolean isCheckingInbox() {
         CurrentDelivery call = CURRENT.get();
@@ -68,9 +69,9 @@ public record CurrentDelivery(
     }
 
     /**
-     * Finds what the channel of this thread's call says about an aborted transaction.
+     * Returns the {@code aborted-transaction} setting of the channel whose consumer this thread is calling.
      *
-     * @return present also in whatever the consumer calls
+     * @return the setting, also within any code that the consumer calls
      */
     public static Optional<AbortPolicy> abortPolicy() {
         return Optional.ofNullable(CURRENT.get()).flatMap(call -> call.outcome.abortPolicy());

@@ -1,6 +1,6 @@
 package org.eeoutbox.internal.consumer;
 
-/** What a database's error means for the call that has met it. */
+/** The kinds of database error that need different handling when a consumer's call fails. */
 public enum DatabaseError {
     /** The transaction has lost a deadlock or a serialization conflict, and may well succeed if it is repeated at once. */
     CONFLICT,
@@ -8,8 +8,8 @@ public enum DatabaseError {
     TRANSACTION_TIMEOUT,
     /** There is no connection, or the server is starting, stopping, out of resources or read-only. */
     UNAVAILABLE,
-    /** The database cannot store anything more. Temporary space that one statement has used up is not meant. */
+    /** The database has no storage left. This excludes a single statement that runs out of temporary space. */
     DISK_FULL,
-    /** Anything else, such as a violated constraint, a trigger's error or a lock timeout. */
+    /** An error without special handling, such as a violated constraint, a trigger's error or a lock timeout. */
     OTHER
 }

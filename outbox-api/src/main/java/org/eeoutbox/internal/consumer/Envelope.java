@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record Envelope(EventMetadata metadata, @Nullable Object payload) {
 
-    /** A message of one of the outbox's own connectors, which needs no reader. */
+    /** A message of one of the outbox's own connectors, which supplies its {@link Envelope} directly. */
     public interface Carrier {
 
         /**
-         * Hands on the whole message.
+         * Returns the message's metadata and payload.
          *
-         * @return with the payload as the connector delivers it; a structured-mode CloudEvent is still wrapped
+         * @return the event as the connector delivers it; a structured-mode CloudEvent is still wrapped
          */
         Envelope envelope();
     }

@@ -15,37 +15,41 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Compares the events of one aggregate. It reads a producer's sequence as the inbox does, so that parking never keeps an event
- * behind one that the inbox makes wait for it.
+ * Compares the order of one aggregate's events. Reads a producer's sequence exactly as the inbox does, so that an event
+ * is never parked behind a successor that the inbox rejects until this event has been processed.
  *
  * @param headers of the event's parked copy
  */
 @NullMarked
 public record EventOrder(Map<String, String> headers) {
 
-    /** The headers that say whose sequence an event has. */
+    /** The headers that identify the producer's counter from which an event has its sequence. */
     private static final List<String> COUNTER = List.of("ce.source", "ce.channel", "ce.subject");
 
     private static final String TIMESTAMP = "outbox.timestamp";
 
-    /** An event has its time from its firing and its sequence from its commit, so overlapping transactions invert the times. */
+    /**
+     * How much later an event's time may be than its successor's. The time is set at firing and the sequence at commit,
+     * so overlapping transactions can invert the times.
+     */
     private static final Duration OVERLAP = Duration.ofMinutes(5);
 
     /**
-     * Finds where its producer has placed the event.
+     * Returns the event's source, aggregate and sequence, as its producer has set them.
      *
      * @return empty if it has no sequence
      */
     public Optional<Position> position() {
-        // The id does not matter here, and may be invalid.
+        // A dummy id is used, since the position does not depend on the real one, which may be invalid.
         return ReceivedEvent.ofCloudEvent(name -> name.equals("id") ? "any" : headers.get("ce." + name))
                 .flatMap(ReceivedEvent::position);
     }
 
     /**
-     * Narrows a search for comparable copies.
+     * Identifies the producer's counter that has numbered the event, to search for parked copies with comparable
+     * sequences.
      *
-     * @return headers that they have too
+     * @return the headers that all events of that counter share
      */
     public Map<String, String> counter() {
         Map<String, String> counter = new TreeMap<>(headers);
@@ -64,11 +68,11 @@ public record EventOrder(Map<String, String> headers) {
     }
 
     /**
-     * Recognises the redelivery of an earlier event. One number alone does not prove that, since counters and topics can start
-     * again, so the time must agree with it.
+     * Checks whether this event first arrived before another, which makes it a redelivery. A lower sequence or offset
+     * alone is no proof, since counters and topics can start again, so the other evidence must agree.
      *
      * @param other another event
-     * @return whether its sequence or its Kafka offset is lower, and nothing says otherwise
+     * @return whether this event's sequence or Kafka offset is lower, and its offset or time does not contradict that
      */
     public boolean arrivedBefore(EventOrder other) {
         Optional<Boolean> sequence = bySequence(other);

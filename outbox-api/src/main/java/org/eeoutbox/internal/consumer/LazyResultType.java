@@ -8,14 +8,14 @@ import org.jspecify.annotations.NullMarked;
 public interface LazyResultType {
 
     /**
-     * Identifies the type.
+     * Returns the class of the lazy results, such as {@code Uni}.
      *
      * @return what a consumer declares as its return type
      */
     Class<?> type();
 
     /**
-     * Subscribes, and waits for the end. An interrupt cancels the subscription.
+     * Subscribes to a lazy result, and waits until it ends. An interrupt cancels the subscription.
      *
      * @param result of this type
      * @return a stage that has completed or failed
@@ -23,9 +23,9 @@ public interface LazyResultType {
     CompletionStage<?> run(Object result);
 
     /**
-     * Converts a stage.
+     * Wraps a completion stage as a lazy result.
      *
-     * @param stage any
+     * @param stage the stage to wrap
      * @return a result of this type that ends as the stage does
      */
     Object of(CompletionStage<?> stage);

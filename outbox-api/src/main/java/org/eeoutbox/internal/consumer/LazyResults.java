@@ -21,7 +21,7 @@ public final class LazyResults {
     private LazyResults() {}
 
     /**
-     * Checks a consumer's return type.
+     * Checks whether a consumer returns a lazy result, such as a {@code Uni}.
      *
      * @param method the consumer
      * @return whether it is the host's lazy type
@@ -41,7 +41,7 @@ public final class LazyResults {
     }
 
     /**
-     * Converts what an interceptor is about to return.
+     * Converts an interceptor's completion stage back to a lazy result, if the consumer declares one.
      *
      * @param method the consumer
      * @param result a stage, or null

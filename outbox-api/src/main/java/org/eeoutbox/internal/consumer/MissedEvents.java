@@ -8,14 +8,17 @@ import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a node find out that it has delivered events which a consumer of newer nodes should have got. Thread-safe. */
+/**
+ * Detects the events that a new consumer misses during a rolling deployment, because an older node without it delivers
+ * them. Thread-safe.
+ */
 @NullMarked
 public interface MissedEvents {
 
-    /** The type of a consumer that takes all events. */
+    /** The event type that is recorded for a consumer that accepts all types. */
     String ANY_TYPE = "*";
 
-    /** The longest type that can be recorded. */
+    /** The maximum length of an event type that can be recorded. */
     int MAX_TYPE = 255;
 
     /**
@@ -28,7 +31,7 @@ public interface MissedEvents {
         /**
          * Compares two sets of events.
          *
-         * @param other any
+         * @param other the possible subset
          * @return whether all of the other's events are among these
          */
         public boolean include(Events other) {
@@ -38,21 +41,21 @@ public interface MissedEvents {
 
     /** How a channel's events reach its consumers. */
     enum Transport {
-        /** From the relay. */
+        /** The relay delivers the events in process, without a broker. */
         LOCAL,
-        /** Through a broker to which the application has published them, so that its history has them. */
+        /** The application publishes the events to a broker and reads them back, so its history has them. */
         LOOPBACK,
-        /** From a broker alone. */
+        /** The events come from a broker, and are not known to be in the application's history. */
         BROKER
     }
 
     /**
-     * Events that a consumer takes.
+     * One consumer's subscription to one event type.
      *
-     * @param events which
-     * @param consumer its name
+     * @param events the channel and the event type
+     * @param consumer the consumer's name
      * @param ignoresDuplicates whether a replay cannot repeat its effect
-     * @param transport how they reach it
+     * @param transport how the events reach the consumer
      * @param namesWithoutInbox the other names that it would have without {@code @Idempotent}
      */
     record Interest(
@@ -65,7 +68,7 @@ public interface MissedEvents {
     /**
      * Records a node's consumers. The node repeats this every ten minutes.
      *
-     * @param own all that its consumers take
+     * @param own the subscriptions of all the node's consumers
      * @param started what an earlier call has returned, or null
      * @param startNanos the node's start, by {@link System#nanoTime}
      * @return the node's start by the database's clock; null if the tables are too old
@@ -75,9 +78,10 @@ public interface MissedEvents {
     Instant announce(List<Interest> own, @Nullable Instant started, long startNanos);
 
     /**
-     * Records which of a node's deliveries other nodes' consumers have missed. If there are no newer nodes, it is one query.
+     * Records which of a node's deliveries the consumers of other nodes have missed. Costs one query if there are no
+     * newer nodes.
      *
-     * @param own as announced
+     * @param own the subscriptions that were passed to {@link #announce}
      * @param started as {@link #announce} has returned it
      * @param delivered when the node has last delivered each type, by {@link System#nanoTime}
      * @return the open gaps of all nodes
@@ -86,9 +90,10 @@ public interface MissedEvents {
     List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Events, Long> delivered);
 
     /**
-     * Records that a node has stopped. Its consumers have no gaps until another node that has them calls {@link #compare}.
+     * Records that a node has stopped. No missed events are reported for its consumers until another node that has them
+     * calls {@link #compare}.
      *
-     * @param own as announced
+     * @param own the subscriptions that were passed to {@link #announce}
      * @throws org.eeoutbox.OutboxStoreException if the database fails
      */
     void withdraw(List<Interest> own);

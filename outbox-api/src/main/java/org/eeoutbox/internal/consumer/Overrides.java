@@ -22,7 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Overrides(Class<?> beanClass) {
 
-    /** A subtype has more supertypes than each of those. */
+    /**
+     * Sorts declarations: bridges last, classes before interfaces, and subtypes first. A subtype is recognised by
+     * having more supertypes.
+     */
     private static final Comparator<Method> NEAREST_FIRST = Comparator.comparing(Method::isBridge)
             .thenComparing(each -> each.getDeclaringClass().isInterface())
             .thenComparing(
@@ -31,7 +34,7 @@ public record Overrides(Class<?> beanClass) {
     /**
      * Lists a method's declarations.
      *
-     * @param any one of them, or a bridge
+     * @param any any declaration of the method, or a bridge
      * @return the implementation first, and bridges last
      */
     public List<Method> of(Method any) {
@@ -39,7 +42,7 @@ public record Overrides(Class<?> beanClass) {
                 .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(each -> each.getName().equals(any.getName()) && mayOverride(each, any))
                 .toList();
-        // A bridge has lost its generic types, so the method whose erasure it has stands for it.
+        // A bridge method has no generic types, so they are taken from the method with the same erasure.
         List<List<Class<?>>> resolved = namesakes.stream()
                 .filter(each -> !each.isBridge() && sameErasure(each, any))
                 .map(this::parameters)

@@ -13,14 +13,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the events that one consumer could not process, as ordinary events of a channel of that consumer's own. A
- * thread-safe CDI bean of outbox-jpa. It uses connections of its own, outside any JTA transaction, and throws
- * {@link org.eeoutbox.OutboxStoreException} if the database fails.
+ * Stores copies of the events that one consumer could not process, as ordinary events on that consumer's parking
+ * channel, such as {@code orders@billing}. A thread-safe CDI bean of outbox-jpa. It uses connections of its own,
+ * outside any JTA transaction, and throws {@link org.eeoutbox.OutboxStoreException} if the database fails.
  */
 @NullMarked
 public interface Parking {
 
-    /** Stands between the two names in a consumer's channel. */
+    /** Separates the channel from the consumer in the name of a parking channel, such as {@code orders@billing}. */
     char SEPARATOR = '@';
 
     /**
@@ -38,68 +38,72 @@ public interface Parking {
                 : name.substring(0, OutboxMessage.MAX_CHANNEL - hash.length()) + hash;
     }
 
-    /** An aggregate's queue: its ordered copies that are pending, waiting, or quarantined and not skipped. */
+    /**
+     * The state of an aggregate's queue of parked copies. The queue has the ordered copies that are pending, waiting,
+     * or quarantined and not skipped.
+     */
     enum State {
-        /** There is none. */
+        /** The aggregate's queue has no parked copies. */
         EMPTY,
-        /** It is short, and the relay is delivering it. */
+        /** The queue of parked copies is short, and the relay is delivering it. */
         DRAINING,
-        /** It is long, blocked or paused. */
+        /** The queue of parked copies is long, blocked or paused, so it will not be empty soon. */
         HELD
     }
 
     /**
-     * Finds out whether an aggregate's next event can be delivered directly.
+     * Reads whether an aggregate has parked copies, which decides whether its next event can be delivered directly.
      *
-     * @param aggregate with the consumer's channel
+     * @param aggregate the aggregate, on the consumer's parking channel
      * @return the state of its queue
      */
     State state(AggregateKey aggregate);
 
     /**
-     * Asks for many aggregates at once.
+     * Checks for many aggregates at once that they have no parked copies.
      *
-     * @param aggregates with one consumer's channel
+     * @param aggregates the aggregates, all on one consumer's parking channel
      * @return some or all of those whose {@link #state} is {@link State#EMPTY}
      */
     Set<AggregateKey> withoutQueue(Set<AggregateKey> aggregates);
 
     /**
-     * Reads the beginning of an aggregate's queue.
+     * Reads an aggregate's first parked copies.
      *
-     * @param aggregate with the consumer's channel
-     * @param copies at most so many
-     * @return in the order of the queue
+     * @param aggregate the aggregate, on the consumer's parking channel
+     * @param copies the maximum number of copies
+     * @return the copies, in the order of the queue
      */
     List<EventOrder> first(AggregateKey aggregate, int copies);
 
     /**
-     * Finds out whether a queue, which is sorted, may be waiting for an event.
+     * Checks whether an aggregate's parked copies, which are sorted by the producer's sequence, may be waiting for an
+     * event.
      *
-     * @param aggregate with the consumer's channel
+     * @param aggregate the aggregate, on the consumer's parking channel
      * @param event one of its events
-     * @return whether that precedes the queue's last copy from the same counter
+     * @return whether the event precedes the last copy that the same counter has numbered
      */
     boolean hasLater(AggregateKey aggregate, EventOrder event);
 
     /**
      * Finds out whether an aggregate's next scheduled event has to be parked behind earlier ones.
      *
-     * @param aggregate with the consumer's channel
+     * @param aggregate the aggregate, on the consumer's parking channel
      * @return whether it has a copy that was parked with a due time, and has neither succeeded nor failed yet
      */
     boolean hasScheduled(AggregateKey aggregate);
 
     /**
-     * Looks for a copy.
+     * Checks whether a parked copy exists and is undelivered.
      *
-     * @param id of its row
+     * @param id the id of the copy's row
      * @return whether it is pending, waiting or quarantined
      */
     boolean contains(UUID id);
 
     /**
-     * Checks that no operator has taken an event from its local consumers.
+     * Checks that no operator has removed or changed an event since it was claimed.
      *
      * @param row as it was claimed
      * @return whether it is pending or waiting, with the same content
@@ -116,20 +120,23 @@ public interface Parking {
     boolean followsSkip(OutboxEvent copy, String consumer);
 
     /**
-     * Commits a copy, behind its aggregate's earlier ones if it is ordered, unless it is parked already.
+     * Parks a copy of an event and commits, unless the copy exists already. An ordered copy goes behind its aggregate's
+     * earlier ones.
      *
      * @param id the id of its row, the same for each delivery
-     * @param message with the consumer's channel; if it has a due time, the copy is due at once, after the earlier ones that had one
+     * @param message the copy, on the consumer's parking channel; if it has a due time, it is due at once, after the
+     *     earlier copies that had one
      * @param sorted whether the copy is made unordered if the queue {@linkplain #hasLater has a later one}
      * @param original the row that it is a copy of, which is locked meanwhile; null for a broker's message
-     * @return the copy's shard; empty if nothing was parked because the original is not {@linkplain #isUnchanged unchanged}
+     * @return the copy's shard; empty if nothing was parked because the original is not {@linkplain #isUnchanged
+     *     unchanged}
      */
     Optional<ShardId> park(UUID id, OutboxMessage message, boolean sorted, @Nullable OutboxEvent original);
 
     /**
-     * Looks for any copies of one consumer.
+     * Checks whether a consumer has any parked copies.
      *
-     * @param channel the consumer's own
+     * @param channel the consumer's parking channel
      * @return whether it has pending, waiting or quarantined events
      */
     boolean hasCopies(String channel);
@@ -137,29 +144,29 @@ public interface Parking {
     /**
      * Finds out whether some deployment has a consumer.
      *
-     * @param channel the consumer's own
-     * @return whether a relay has offered it lately; false if the tables are too old to show that
+     * @param channel the consumer's parking channel
+     * @return whether a relay has recorded the consumer lately; false if the tables are too old to show that
      */
     boolean isOffered(String channel);
 
     /**
      * Finds the consumers that operators have paused.
      *
-     * @return their {@linkplain Subscription#ownChannel own channels}; empty if the tables are too old for pauses
+     * @return their {@linkplain Subscription#ownChannel parking channels}; empty if the tables are too old for pauses
      */
     Optional<Set<String>> paused();
 
     /**
-     * Records that a node has these consumers, and obeys their pauses. The tables must be new enough.
+     * Records a node's consumers, so that operators can pause them. Requires schema version 7.
      *
-     * @param consumers all of the node's
+     * @param consumers all consumers of the node
      */
     void report(List<Subscription> consumers);
 
     /**
-     * Opens the journal of calls in the same tables.
+     * Opens the {@link CallJournal} of this store.
      *
-     * @return empty if they are too old
+     * @return empty if the schema is too old to have it
      */
     Optional<CallJournal> journal();
 }

@@ -7,7 +7,8 @@ import org.eeoutbox.OutboxMessage;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The parts of a name that {@link Parking#channel} has built. Either may have been shortened.
+ * The two parts of a parking channel's name, such as {@code orders@billing}. {@link Parking#channel} may have shortened
+ * either.
  *
  * @param channel as {@code @Incoming} names it
  * @param consumer whose events are parked there
@@ -18,17 +19,23 @@ public record ParkingChannel(String channel, String consumer) {
     /** The header with the id under which a parked event was received. */
     public static final String ORIGINAL_ID = "ce.id";
 
-    /** The header with the consumer's method that takes a parked event. A copy without it only keeps its aggregate's order. */
+    /**
+     * The header that names the consumer method for a parked event. A copy without this header only preserves its
+     * aggregate's order.
+     */
     public static final String METHOD = "outbox.method";
 
-    /** The header with the failure that a parked event reports in place of its first call. */
+    /**
+     * The header with a failure from before an event was parked. The copy's first delivery reports that failure instead
+     * of calling the consumer.
+     */
     public static final String FAILURE = "outbox.failure";
 
     private static final Pattern SHORTENED =
             Pattern.compile("(?s)(.{" + (OutboxMessage.MAX_CHANNEL - 9) + "})(~\\p{XDigit}{8})");
 
     /**
-     * Splits a channel's name.
+     * Splits a parking channel's name into the original channel and the consumer.
      *
      * @param name of any channel
      * @return empty if the channel does not hold a consumer's parked events
@@ -45,12 +52,12 @@ public record ParkingChannel(String channel, String consumer) {
     }
 
     /**
-     * Finds out whose parked events a channel holds.
+     * Checks whether a channel is the parking channel of a given incoming channel and consumer.
      *
      * @param name of any channel
-     * @param incoming the whole name of the channel that they were received on; empty for any
+     * @param incoming the unshortened name of the incoming channel; empty for any
      * @param consumer a consumer's whole name; empty for any
-     * @return whether it holds such events
+     * @return whether the channel matches both filters
      */
     public static boolean holds(String name, Optional<String> incoming, Optional<String> consumer) {
         ParkingChannel parts = parse(name).orElse(null);
@@ -65,8 +72,8 @@ public record ParkingChannel(String channel, String consumer) {
     }
 
     /**
-     * Finds out where a channel's events were parked from. No events are parked from {@code orders@billing}, so that name never
-     * leads to another consumer's.
+     * Checks whether a channel is a parking channel of a given incoming channel. No events are parked from a parking
+     * channel such as {@code orders@billing}, so passing that as {@code incoming} never matches another consumer's.
      *
      * @param name of any channel
      * @param incoming a channel's whole name
@@ -80,7 +87,7 @@ public record ParkingChannel(String channel, String consumer) {
     }
 
     /**
-     * Separates a parked event's own headers from the producer's.
+     * Distinguishes the headers that parking has added to an event from the producer's.
      *
      * @param header a name
      * @return whether it holds a CloudEvents attribute or a detail of the broker's record

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 public record RecordMetadata(Map<String, String> attributes, Map<String, String> headers, Map<String, String> details)
         implements BrokerRecord {
 
-    /** Ours, then those of the CloudEvents bindings for AMQP 1.0 and HTTP. */
+    /**
+     * The header prefixes of CloudEvents attributes, by priority: the outbox's own, then those of the AMQP 1.0 and HTTP
+     * bindings.
+     */
     private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
 
     /**
@@ -34,7 +37,7 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
      * @param name may be repeated
      * @param value null if it has none
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record Header(String name, byte @Nullable [] value) {}
 
     /**
@@ -48,11 +51,11 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
     public record Coordinates(String topic, int partition, long offset, long timestamp) {}
 
     /**
-     * Copies the maps.
+     * Creates the metadata from immutable copies of the maps.
      *
-     * @param attributes not null
-     * @param headers not null
-     * @param details not null
+     * @param attributes CloudEvents attributes by bare name
+     * @param headers the headers as text
+     * @param details empty unless the message is a Kafka record
      */
     public RecordMetadata {
         attributes = Map.copyOf(attributes);
@@ -109,7 +112,7 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
     }
 
     /**
-     * Encodes a key.
+     * Encodes a record's key as an entry of {@link #details()}.
      *
      * @param key any bytes
      * @return one of the details {@link #KEY} and {@link #BINARY_KEY}
@@ -119,7 +122,8 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
     }
 
     /**
-     * Finds the prefix of a message's attributes. All have that of the id, so that no other header overrides one.
+     * Finds the prefix of a message's CloudEvents headers. Only the id header's prefix is used, so that no other header
+     * overrides an attribute.
      *
      * @param headers of the message
      * @return empty if it has no CloudEvents id
@@ -165,7 +169,7 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** Without the key and header values, which may be secrets. */
+    /** Shows only the id and the type, since the key and the header values may be secrets. */
     @Override
     public String toString() {
         return "EventMetadata[id=" + attributes.get("id") + ", type=" + attributes.get("type") + "]";

@@ -6,8 +6,8 @@ import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * An event of a local channel, or its parked copy. The relay has kept its order, and its predecessor may have gone to another
- * deployment, so the inbox does not wait for that.
+ * Marks an event of a local channel, or its parked copy. The inbox does not wait for such an event's predecessor, since
+ * the relay has preserved the order and the predecessor may have gone to another deployment.
  *
  * @param event its attributes and headers
  */

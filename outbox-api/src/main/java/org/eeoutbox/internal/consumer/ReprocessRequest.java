@@ -14,23 +14,27 @@ import org.jspecify.annotations.NullMarked;
 /**
  * An operator's request that one consumer process an event again. This is a stored format.
  *
- * <p>It is an unordered event on the consumer's {@linkplain Parking#channel channel}, and repeats either a parked copy or the
- * producer's own row. A header marks it, since earlier releases drop a column that they do not know when they move a row. They
- * would take it for a duplicate, so it has a row format that they leave alone.
+ * <p>A request is an unordered event on the consumer's {@linkplain Parking#channel parking channel}, with the content
+ * of either a parked copy or the producer's own row. A header marks it, since earlier releases drop a column that they
+ * do not know when they move a row. Those releases would treat a request as a duplicate, so it has a row format that
+ * they do not deliver.
  */
 @NullMarked
 public final class ReprocessRequest {
 
-    /** The header that marks a request. Its value is the request's id. */
+    /** The header that marks a request to reprocess. Its value is the request's id. */
     public static final String HEADER = "outbox.reprocess";
 
-    /** The row format of an unpublished request. */
+    /** The value of the {@code format} column for an unfinished request to reprocess. */
     public static final int FORMAT = 2;
 
-    /** What the producer's row had in the columns that a request changes: its time, sequence and previous sequence. */
+    /**
+     * The header that preserves the original event's time, sequence and previous sequence, since a request has other
+     * values in those columns.
+     */
     private static final String ROW = "outbox.row";
 
-    /** Marks a request for an event that the consumer has missed. */
+    /** The header that marks a request for an event that the consumer has missed. */
     private static final String MISSED = "outbox.missed";
 
     private static final Set<String> OWN = Set.of(HEADER, ROW, MISSED, ParkingChannel.ORIGINAL_ID);
@@ -48,7 +52,7 @@ public final class ReprocessRequest {
     }
 
     /**
-     * Tells a request from a parked copy.
+     * Distinguishes a request to reprocess from a parked copy.
      *
      * @param headers of a row on a consumer's channel
      * @return whether it is a request
@@ -109,7 +113,8 @@ public final class ReprocessRequest {
     }
 
     /**
-     * Tells a request to repeat an effect from a parked copy, and from a request for a missed event.
+     * Checks whether a row asks to process an event even if the inbox has it. Neither a parked copy nor a request for a
+     * missed event does.
      *
      * @param headers of a row on a consumer's channel
      * @return whether the row has an {@linkplain #inboxKey inbox key} of its own
@@ -122,7 +127,7 @@ public final class ReprocessRequest {
      * Restores the event that {@link #ofEvent} was given.
      *
      * @param request a row on a consumer's channel
-     * @param channel the event's own
+     * @param channel the event's original channel
      * @return empty unless the row is a request that repeats the producer's row
      */
     public static Optional<OutboxEvent> event(OutboxEvent request, String channel) {

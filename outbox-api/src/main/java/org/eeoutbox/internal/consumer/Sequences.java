@@ -4,13 +4,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** How sequences continue above a floor, which is a whole second counted in microseconds since 1970. */
+/**
+ * Arithmetic for sequences that restart above a floor. After counters have been deleted, aggregates start above that
+ * value so that no sequence is used twice. A floor is a whole second, counted in microseconds since 1970.
+ */
 public final class Sequences {
 
-    /** Every floor is a multiple of this. */
+    /** One second in microseconds. Every sequence floor is a multiple of this. */
     public static final long SECOND = 1_000_000;
 
-    /** The lowest raised floor, out of reach of counters that started at 1. */
+    /** The lowest value to which the sequence floor can be raised. No counter that started at 1 reaches it. */
     public static final long LOWEST_FLOOR = 1_000_000_000 * SECOND;
 
     private Sequences() {}
@@ -41,10 +44,10 @@ public final class Sequences {
     }
 
     /**
-     * Finds the latest sequence without a {@linkplain #predecessor predecessor}.
+     * Finds the first sequence above the nearest possible floor, which has no {@linkplain #predecessor predecessor}.
      *
      * @param sequence 1 or more
-     * @return this one or an earlier one
+     * @return the given sequence or an earlier one; 1 for a counter that started at 1
      */
     public static long firstAboveFloor(long sequence) {
         return sequence > LOWEST_FLOOR ? sequence - (sequence - 1) % SECOND : 1;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 public interface SharedTransaction {
 
     /**
-     * Prepares the transaction for the first call. It may find a {@link #difference}.
+     * Prepares the transaction for the first call. May find a {@linkplain #difference reason not to batch}.
      *
      * @param consumer the name in {@code @Idempotent}
      * @param lockTimeout how long to wait for another transaction that holds the inbox key of an event
@@ -20,16 +20,20 @@ public interface SharedTransaction {
     /**
      * Finds out whether a method is about to run in this transaction.
      *
-     * @return whether it is the thread's
+     * @return whether this is the thread's current transaction
      */
     boolean isCurrent();
 
-    /** Flushes where a single call would commit: entity listeners may depend on what the method's interceptors have set up. */
+    /**
+     * Flushes the persistence context at the point where an unbatched call would commit, since entity listeners may
+     * depend on what the method's interceptors have set up.
+     */
     void flush();
 
     /**
-     * Writes all that the call has left pending, and clears the persistence context, so that the next call starts as a single one
-     * would. Throws if the transaction cannot commit. It may find a {@link #difference}.
+     * Writes the call's pending changes and clears the persistence context, so that the next call starts as an
+     * unbatched one would. Throws if the transaction cannot commit. May find a {@linkplain #difference reason not to
+     * batch}.
      */
     void endCall();
 
@@ -51,19 +55,20 @@ public interface SharedTransaction {
     /**
      * Finds out whether the consumer must get its events singly from now on.
      *
-     * @return the reason
+     * @return why a batch could give another result than single delivery; empty if no reason was found
      */
     Optional<String> difference();
 
     /**
-     * Finds out whether the calls are over. Any thread may ask.
+     * Checks whether the batch has finished its calls and begun to commit. Safe to call from any thread.
      *
      * @return whether the commit has begun
      */
     boolean isCommitting();
 
     /**
-     * Finds out whether only the application's callbacks after the commit are left. Any thread may ask.
+     * Checks whether the batch has committed, so that only the application's after-commit callbacks remain. Safe to
+     * call from any thread.
      *
      * @return whether the commit has succeeded
      */
@@ -78,7 +83,7 @@ public interface SharedTransaction {
     boolean outside(BooleanSupplier work);
 
     /**
-     * Defers an action, which is dropped if the transaction rolls back.
+     * Runs an action after the batch has committed. The action is dropped if the transaction rolls back.
      *
      * @param action must not throw
      */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public record Subscription(String channel, String consumer, boolean local, boolean parks) {
 
     /**
-     * Names the consumer's own channel, which also identifies the subscription.
+     * Names the consumer's parking channel, which also identifies the subscription.
      *
      * @return such as {@code orders@billing}
      */
@@ -26,7 +26,7 @@ public record Subscription(String channel, String consumer, boolean local, boole
     /**
      * Names the channels that no relay claims while the consumer is paused.
      *
-     * @return its own, and a local channel without parking
+     * @return the parking channel, and also the consumed channel if that is local and does not park
      */
     public Set<String> stoppedByPause() {
         return local && !parks ? Set.of(ownChannel(), channel) : Set.of(ownChannel());

@@ -7,11 +7,16 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads RFC 3339 timestamps. The JDK's parser takes a noticeable share of a consumer's call, so the outbox's own form avoids it. */
+/**
+ * Parses RFC 3339 timestamps. The UTC form that the outbox writes has a fast path, since the JDK's parser takes a
+ * noticeable share of a consumer's call.
+ */
 @NullMarked
 public final class Timestamps {
 
-    /** A zero stands for any digit. The fraction may be shorter, and a Z follows. */
+    /**
+     * The pattern of a UTC timestamp, where a zero stands for any digit. The fraction may be shorter, and a Z follows.
+     */
     private static final String FORM = "0000-00-00T00:00:00.000000000";
 
     private static final int FRACTION = FORM.indexOf('.') + 1;
@@ -23,7 +28,7 @@ public final class Timestamps {
      *
      * @param text with any offset
      * @return its instant
-     * @throws java.time.format.DateTimeParseException if it is none
+     * @throws java.time.format.DateTimeParseException if the text is not a valid timestamp
      */
     public static Instant parse(String text) {
         if (isInUtc(text)) {
@@ -38,7 +43,7 @@ public final class Timestamps {
                                 number(text, FRACTION, FORM.length()))
                         .toInstant(ZoneOffset.UTC);
             } catch (DateTimeException outOfRange) {
-                // The JDK's parser reports it.
+                // The JDK's parser, below, throws the proper exception for a field that is out of range.
             }
         }
         return OffsetDateTime.parse(text).toInstant();
@@ -54,7 +59,7 @@ public final class Timestamps {
         return fits;
     }
 
-    /** Digits beyond the text are zeros. */
+    /** Parses a range of digits in a timestamp, padding a short fraction with zeros. */
     private static int number(String text, int from, int to) {
         int value = 0;
         for (int i = from; i < to; i++) {

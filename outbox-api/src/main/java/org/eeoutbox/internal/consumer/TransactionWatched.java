@@ -20,7 +20,7 @@ public @interface TransactionWatched {
 
         private static final long serialVersionUID = 1L;
 
-        /** Creates one. */
+        /** Creates the annotation literal. */
         public Literal() {}
     }
 }

@@ -1,4 +1,4 @@
-/** What the relay's delivery and the inbox of outbox-jpa agree on. Not API. */
+/** The contract between the relay's delivery engine and the inbox of outbox-jpa. Not API. */
 @NullMarked
 package org.eeoutbox.internal.consumer;
 

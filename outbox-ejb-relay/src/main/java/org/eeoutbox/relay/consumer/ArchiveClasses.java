@@ -63,7 +63,9 @@ record ArchiveClasses(Class<?> member, String root) {
         return names;
     }
 
-    /** WildFly serves a folder of its virtual file system as a jar's stream. */
+    /**
+     * Searches the class files of a URL that opens as a zip stream, as a folder of WildFly's virtual file system does.
+     */
     private List<String> inStream(String text) throws IOException {
         List<String> names = new ArrayList<>();
         try (InputStream in = new URL(root).openStream()) {

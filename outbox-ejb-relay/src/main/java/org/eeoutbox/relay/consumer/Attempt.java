@@ -8,7 +8,7 @@ import org.eeoutbox.internal.consumer.AttemptMetadata;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 
 /**
- * What a consumer is told about one call.
+ * Describes one attempt to deliver an event, as the consumer sees it in {@link EventMetadata}.
  *
  * @param number counts from 1
  * @param last whether an ordinary failure of the call would quarantine, skip or nack the event
@@ -21,7 +21,10 @@ public record Attempt(int number, boolean last, Optional<UUID> request, AtomicBo
         this(number, last, request, new AtomicBoolean());
     }
 
-    /** A call in a batch may be repeated, so it must not get to act on being the last. */
+    /**
+     * Adds this attempt to an event's metadata. In a batch, {@code isLastAttempt()} throws instead of returning true,
+     * since a batched call may be repeated.
+     */
     EventMetadata describe(EventMetadata event, Optional<SharedTransaction> batch) {
         return new AttemptMetadata(event, number, last, () -> {
             if (batch.isPresent()) {

@@ -30,12 +30,12 @@ public record Call(
         return body.apply(tenant);
     }
 
-    /** The event's id, for messages. */
+    /** Returns the id of this call's event, for log and error messages. */
     public String eventId() {
         return idOf(event);
     }
 
-    /** An event's id, for messages. */
+    /** Returns an event's id, or "without id", for log and error messages. */
     public static String idOf(Envelope event) {
         return event.metadata().attribute("id").orElse("without id");
     }

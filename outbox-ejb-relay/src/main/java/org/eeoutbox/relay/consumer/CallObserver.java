@@ -3,24 +3,31 @@ package org.eeoutbox.relay.consumer;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the calls of consumers, on their threads. It has no say in their outcome. Thread-safe. */
+/**
+ * Observes the calls of consumers on their threads, for example for metrics. An observer cannot change a call's
+ * outcome. Thread-safe.
+ */
 @FunctionalInterface
 public interface CallObserver {
 
-    /** A call is about to begin. */
+    /** Called just before a consumer's call. Returns the callback for the end of that call. */
     Ending started(Call call);
 
-    /** An event or a parked copy of a retired tenant has been dropped without a call. */
+    /** Called when an event or a parked copy of a retired tenant has been dropped without a call. */
     default void dropped(String channel) {}
 
-    /** All of this node's consumers are done with a broker's message, whether or not any of them takes it. */
+    /** Called when all of this node's consumers are done with a broker's message, even if none accepts its type. */
     default void consumed(ConsumerChannel channel, Envelope event) {}
 
-    /** Is told how one call has ended. */
+    /** The callback for the end of one consumer call. */
     @FunctionalInterface
     interface Ending {
 
-        /** The failure is null after a success. Its message may be logged, but not exported. */
+        /**
+         * Called when the consumer's call has ended.
+         *
+         * @param failure null after a success; its message may be logged, but not exported
+         */
         void ended(@Nullable Throwable failure);
     }
 }

@@ -12,7 +12,7 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
 final class ChannelDeserializer implements AutoCloseable {
 
     /** The deserializer's result, and the bytes that it has read. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Deserialized(Object value, byte[] record) {}
 
     private final RegistryClient<RecordDeserializer> client;
@@ -22,7 +22,10 @@ final class ChannelDeserializer implements AutoCloseable {
                 channel, factory, ApplicationLoader.of(ChannelDeserializer.class), RegistryClient.TIMEOUT);
     }
 
-    /** Leaves a tombstone as it is, and an event that has not come from a broker, as in the test kit. */
+    /**
+     * Deserializes an event's payload as the given tenant. Returns a tombstone unchanged, and also an event that has
+     * not come from a broker, as in the test kit.
+     */
     Envelope apply(Envelope event, TenantScope tenant) {
         String topic = event.metadata().topic().orElse(null);
         if (topic == null || !(event.payload() instanceof byte[] value)) {

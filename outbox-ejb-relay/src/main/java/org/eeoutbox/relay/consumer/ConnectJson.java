@@ -27,17 +27,20 @@ final class ConnectJson {
 
     private ConnectJson() {}
 
-    /** Recognises an envelope, or an object in a string, by its beginning. */
+    /** Whether a value begins like JsonConverter's schema envelope, or like a JSON object inside a string. */
     static boolean seemsWrapped(byte[] value) {
         return startsWith(value, "{\"schema\":{\"type\":") || startsWith(value, "\"{");
     }
 
-    /** Empty for the converter's null. What the converter has not written is returned as it is. */
+    /**
+     * Extracts the payload from a value that JsonConverter has written; empty for a JSON null. Any other value is
+     * returned unchanged.
+     */
     static Optional<byte[]> unwrap(byte[] written) {
         if (Stream.of("{\"schema\":", "\"", "null").noneMatch(start -> startsWith(written, start))) {
             return Optional.of(written);
         }
-        // In an array, so that the parser rejects text that follows the value.
+        // The value is wrapped in an array, so that the parser rejects trailing text.
         try (JsonReader reader = JsonProviders.reader(new StringReader('[' + JsonText.of(written) + ']'))) {
             JsonArray values = reader.readArray();
             if (values.size() > 1) {
@@ -71,7 +74,7 @@ final class ConnectJson {
                 : Optional.of((value instanceof JsonString text ? text.getString() : value.toString()).getBytes(UTF_8));
     }
 
-    /** Looks past a byte order mark, which has three bytes. */
+    /** Whether the bytes start with a text, ignoring a byte order mark of three bytes. */
     private static boolean startsWith(byte[] bytes, String start) {
         return JsonText.of(Arrays.copyOf(bytes, start.length() + 3)).startsWith(start);
     }

@@ -55,17 +55,23 @@ record ConsumerBean(
         Traits traits,
         AtomicBoolean unchecked) {
 
-    /** What every call needs to know of the method's declaration, read once. */
+    /** The properties of a consumer method that every call needs, read once from its annotations. */
     record Traits(
             String name, boolean idempotent, boolean acksManually, boolean hasFallback, boolean needsTransaction) {
 
-        /** Whether a call cannot succeed without storing the event's key in the inbox, as a fallback can. */
+        /**
+         * Whether every successful call stores the event's key in the inbox. A {@code @Fallback} can succeed without
+         * doing so.
+         */
         boolean alwaysStoresKey() {
             return idempotent && !hasFallback;
         }
     }
 
-    /** An EJB, and a bean that hides its class with {@code @Typed}, is called through one of its types that has the method. */
+    /**
+     * Binds a consumer method to its bean. An EJB, or a bean that hides its class with {@code @Typed}, is called
+     * through one of its bean types that has the method.
+     */
     static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
         ConsumerSignature signature = consumer.signature();
         Optional<Map.Entry<Type, Method>> view = !ejb && bean.getTypes().contains(consumer.beanClass())
@@ -92,8 +98,9 @@ record ConsumerBean(
     }
 
     /**
-     * Open Liberty's no-interface view runs a bridge method on the proxy itself. A default method is known to be intercepted only
-     * by WildFly, and only in a business interface.
+     * Whether a call of an EJB's method would miss the container's interceptors. Open Liberty's no-interface view runs
+     * a bridge method on the proxy itself. A default method is known to be intercepted only by WildFly, and only in a
+     * business interface.
      */
     private static boolean bypassesEjbContainer(ConsumerMethod consumer, Type view, Method target) {
         boolean noInterface = !ConsumerMethod.raw(view).isInterface();
@@ -105,7 +112,10 @@ record ConsumerBean(
                 && (noInterface || System.getProperty("jboss.home.dir") == null);
     }
 
-    /** Prefers the bean's own class, and a method to its bridge. */
+    /**
+     * Finds the bean type and the method through which to call a consumer. Prefers the bean's own class, and a method
+     * to its bridge.
+     */
     private static Optional<Map.Entry<Type, Method>> view(ConsumerSignature signature, Bean<?> bean) {
         return bean.getTypes().stream()
                 .flatMap(type -> Stream.of(ConsumerMethod.raw(type).getMethods())
@@ -117,8 +127,9 @@ record ConsumerBean(
     }
 
     /**
-     * Weld intercepts a method by overriding it in a subclass, and silently omits some that have a bridge. Only an instance shows
-     * that subclass, so this comes before the first call. Afterwards, a failure would repeat the effect.
+     * Throws unless Weld's interceptor subclass overrides the consumer method, since Weld silently omits some methods
+     * that have a bridge. Only an instance shows that subclass. The check runs just before the first call, because
+     * failing after the call would repeat its effect.
      */
     private <T> void requireInterception(BeanManager beans, Bean<T> typed, Object reference) {
         Object instance = beans.isNormalScope(typed.getScope())
@@ -140,7 +151,9 @@ record ConsumerBean(
                         + consumer.beanClass().getSimpleName() + ", and call super");
     }
 
-    /** The body of a {@link Call}. */
+    /**
+     * Decodes the payload and calls the consumer, as the tenant and in a request context. Returns the failure, if any.
+     */
     Optional<Throwable> call(
             ConsumerContext application,
             EventSelector.Choice choice,
@@ -164,7 +177,10 @@ record ConsumerBean(
         }
     }
 
-    /** A transaction that cannot be prepared is like a tenant that cannot be entered. */
+    /**
+     * Converts a failure of {@code Tenants.afterBegin} to a {@link TenantException}, so that it is handled like a
+     * tenant that cannot be entered.
+     */
     private static Throwable blameTenant(Throwable failure) {
         return Causes.of(failure)
                 .filter(AfterBeginException.class::isInstance)
@@ -173,7 +189,10 @@ record ConsumerBean(
                 .orElse(failure);
     }
 
-    /** Counts a failure that the inbox does not see, because it comes before the call. */
+    /**
+     * Decodes an event's payload, falling back to a base class if there is one. A failure is counted here, since the
+     * event never reaches the inbox.
+     */
     private @Nullable Object payload(ConsumerContext application, EventSelector.Choice choice, Envelope event) {
         try {
             return application.decoder().decode(event, choice.javaType(), choice.version());
@@ -187,7 +206,10 @@ record ConsumerBean(
         }
     }
 
-    /** Returns if the call has succeeded, and leaves nothing of it on the thread. */
+    /**
+     * Calls the consumer method, and throws unless the call succeeds. Afterwards resets the thread's interrupt flag,
+     * its class loader and, outside a batch, its transaction.
+     */
     private void invoke(
             BeanManager beans,
             ConsumerSupport support,
@@ -198,7 +220,7 @@ record ConsumerBean(
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         CallOutcome outcome = delivery.outcome();
         boolean single = outcome.shared().isEmpty();
-        // A dependent bean lives for this one call.
+        // A @Dependent bean is created for this call, and destroyed after it.
         CreationalContext<?> context = beans.createCreationalContext(bean);
         try {
             Object instance = beans.getReference(bean, view, context);
@@ -234,7 +256,10 @@ record ConsumerBean(
         }
     }
 
-    /** Reports a failed commit of the outbox's transaction like one of the method's own. */
+    /**
+     * Invokes the method, within a transaction if it is {@code MANDATORY}. A failed commit of that transaction is
+     * reported as if the method had thrown.
+     */
     private @Nullable Object callTarget(ConsumerSupport support, Object instance, @Nullable Object[] arguments)
             throws ReflectiveOperationException {
         if (!traits.needsTransaction()) {
@@ -258,7 +283,10 @@ record ConsumerBean(
         return arguments;
     }
 
-    /** Operators see the outermost exception, so it should be the consumer's own. */
+    /**
+     * Removes the wrappers of reflection, EJB and completion stages from a consumer's exception, since operators see
+     * the outermost one.
+     */
     private static Exception unwrap(Exception wrapper) {
         if (wrapper.getCause() instanceof Error error) {
             throw error;

@@ -53,12 +53,15 @@ public final class ConsumerChannel {
                 && consumers.stream().noneMatch(TypedConsumer::isIdempotent);
     }
 
-    /** As {@code @Incoming} names it. */
+    /** Returns the channel's name as written in {@code @Incoming}. */
     public String name() {
         return plan.channel();
     }
 
-    /** As its connector names it, such as {@code orders-loopback}. A local channel has none. */
+    /**
+     * Returns the name under which the connector knows the channel, such as {@code orders-loopback}. Empty for a local
+     * channel.
+     */
     public Optional<String> incomingName() {
         return plan.incoming().map(IncomingChannel::name);
     }
@@ -67,23 +70,27 @@ public final class ConsumerChannel {
         return plan.settings();
     }
 
-    /** See {@link ConsumerPlan#concurrency}. */
+    /**
+     * Returns the configured concurrency. The default is {@code localDefault} for a local channel, and 1 for a
+     * broker's.
+     */
     public int concurrency(int localDefault) {
         return plan.concurrency(localDefault);
     }
 
-    /** Whether its events come from the application's own outbox. */
+    /** Whether the relay delivers this channel's events in process, without a broker. */
     public boolean isLocal() {
         return plan.source() == ConsumerPlan.Source.LOCAL;
     }
 
-    /** Whether it reads its whole topic at each start, for a view in memory. */
+    /** Whether the channel reads its whole topic at each start, to build a view in memory. */
     boolean isView() {
         return view;
     }
 
     /**
-     * What its consumers can miss because another node gets it. That is nothing for a view, or if this node does not read the channel.
+     * Returns the event types that this channel's consumers could miss because another node delivers them. Empty for a
+     * view in memory, or if this node does not read the channel.
      *
      * @param relayed whether this node's relay has the channel
      */
@@ -103,7 +110,7 @@ public final class ConsumerChannel {
                 .toList();
     }
 
-    /** An event's type, or an empty text. Throws for a structured CloudEvent that cannot be read. */
+    /** Returns an event's type, or an empty string. Throws for a structured CloudEvent that cannot be read. */
     public String typeOf(Envelope event) {
         return event.metadata()
                 .attribute("type")
@@ -111,12 +118,12 @@ public final class ConsumerChannel {
                 .orElse("");
     }
 
-    /** In the order in which they are called. */
+    /** Returns the channel's consumers, in the order in which they are called. */
     public List<TypedConsumer> consumers() {
         return consumers;
     }
 
-    /** For a failure that is no consumer's, such as an unreadable message. */
+    /** Returns the retry policy for failures that belong to no single consumer, such as an unreadable message. */
     public RetryPolicy policy() {
         return plan.retries().channel();
     }
@@ -126,12 +133,15 @@ public final class ConsumerChannel {
         return identify(context.support().read(message));
     }
 
-    /** Takes a message's id and type from the headers that the channel names, if it does. */
+    /**
+     * Sets an event's id and type from the channel's {@code id-header} and {@code type-header}, if those are
+     * configured.
+     */
     public Envelope identify(Envelope event) {
         return foreign.identify(event);
     }
 
-    /** How it reads the messages of other producers, of which a local channel has none. */
+    /** Returns how the channel reads messages that are not CloudEvents. A local channel has no such messages. */
     ForeignFormat foreign() {
         return foreign;
     }
@@ -140,7 +150,10 @@ public final class ConsumerChannel {
         return consumers.stream().flatMap(each -> each.methods().stream());
     }
 
-    /** Removes Kafka Connect's envelope. A class that is read from that would silently have empty fields. */
+    /**
+     * Removes Kafka Connect's envelope if the channel is configured to. Warns once of an unexpected envelope, since a
+     * class that is read from it would silently have empty fields.
+     */
     Envelope open(Envelope event) {
         if (foreign.overlooksConnectJson(event) && !warnedOfConnectJson.getAndSet(true)) {
             ConsumerLog.CONNECTOR_WARNING.log(
@@ -160,7 +173,10 @@ public final class ConsumerChannel {
                 : deserializer.apply(event, tenant);
     }
 
-    /** A consumer does not take an event. If no other does either, that fails or is logged. */
+    /**
+     * Handles an event whose type one consumer does not accept. If no consumer of the channel accepts it, throws or
+     * logs, depending on {@code unknown-types}.
+     */
     void checkUnknownType(TypedConsumer consumer, EventMetadata event, LogLimiter limiter) {
         if (methods().anyMatch(each -> each.selector().select(event).isPresent())) {
             return;
@@ -176,7 +192,10 @@ public final class ConsumerChannel {
         }
     }
 
-    /** Why an event of a local channel has to stay for another deployment, if it has to. */
+    /**
+     * Returns why a local event must be left to another deployment that knows its type or version. Empty if this
+     * deployment can handle it.
+     */
     public Optional<String> whyUnknown(OutboxEvent event) {
         OutboxMessage message = event.message();
         EventMetadata metadata = EventMetadata.of(Map.of("type", message.type()), message.headers());
@@ -203,7 +222,7 @@ public final class ConsumerChannel {
                 : Optional.empty();
     }
 
-    /** Shows its consumers as failing in the metrics. */
+    /** Counts a failure for each of the channel's idempotent consumers, so that the metrics show them as failing. */
     public void reportFailure() {
         consumers.forEach(TypedConsumer::countFailure);
     }

@@ -20,7 +20,10 @@ import org.eeoutbox.spi.EventClasses;
 /** Collects an application's {@code @Incoming} methods and event classes. Thread-safe. */
 public final class ConsumerDiscovery {
 
-    /** With one of these, a connector may already deliver the application's own classes. */
+    /**
+     * Matches SmallRye's converters, interceptors and decorators. With such a bean, a connector may already deliver the
+     * application's own classes.
+     */
     private static final Pattern MESSAGE_HOOK = Pattern.compile(
             "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
@@ -97,7 +100,7 @@ public final class ConsumerDiscovery {
                                         MESSAGE_HOOK.matcher(each.getName()).matches()));
     }
 
-    /** What has been discovered so far. */
+    /** Returns a snapshot of the consumer methods and event classes that have been discovered so far. */
     public synchronized ConsumerFacts facts() {
         return new ConsumerFacts(
                 List.copyOf(methods),
@@ -109,8 +112,9 @@ public final class ConsumerDiscovery {
     }
 
     /**
-     * The marked classes that fit one of the application's injected {@code Event}s. The events of an EAR's other WARs count
-     * only if those have no consumers, since they may otherwise deliver the events themselves.
+     * Returns the {@code @Outboxed} classes that match one of the application's injected {@code Event}s. The events of
+     * an EAR's other WARs count only if those have no consumers, since they may otherwise deliver the events
+     * themselves.
      */
     private List<EventKnowledge.Fired> firedClasses() {
         Set<Class<?>> injected = new HashSet<>(firedAs);

@@ -25,7 +25,7 @@ public record ConsumerFacts(
         boolean firesAnyClass,
         boolean convertsPayloads) {
 
-    /** The channels that the methods name, sorted. */
+    /** Returns the sorted names of all channels that {@code @Incoming} methods read. */
     public Set<String> channels() {
         return methods.stream()
                 .filter(each -> !each.yieldsToOneOf(methods))
@@ -33,7 +33,7 @@ public record ConsumerFacts(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Each of a channel's methods once. */
+    /** Returns a channel's consumer methods, without bridges and overridden declarations. */
     List<ConsumerMethod> methodsOf(String channel) {
         return declarationsOf(channel).stream()
                 .filter(each -> !each.yieldsToOneOf(methods))
@@ -46,7 +46,10 @@ public record ConsumerFacts(
                 .toList();
     }
 
-    /** The first {@code @Idempotent} name, which must not change anyway, or else the first class; then the channel. */
+    /**
+     * Derives a channel's default consumer group, as {@code name.channel}. The name is the alphabetically first {@code
+     * @Idempotent} name, which must stay stable anyway, or else the first class name.
+     */
     String group(String channel) {
         return groupName(channel)
                         .orElseGet(() -> declarationsOf(channel).stream()
@@ -57,7 +60,10 @@ public record ConsumerFacts(
                 + "." + channel;
     }
 
-    /** Overridden names count and inherited ones do not, as in every release: another group would read the topic again. */
+    /**
+     * Returns the {@code @Idempotent} name from which a channel's consumer group is derived. Overridden names count and
+     * inherited ones do not, as in every release, because a different group would read the topic again.
+     */
     Optional<String> groupName(String channel) {
         return declarationsOf(channel).stream()
                 .flatMap(each -> each.declaredName().stream())

@@ -178,7 +178,7 @@ public enum ConsumerLog implements LogMessage {
 
     private static final int MAX_TEXT = 500;
 
-    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    @SuppressWarnings("ImmutableEnumChecker") // A Definition is a record of immutable values.
     private final Definition definition;
 
     ConsumerLog(int id, Level level, String format) {
@@ -196,7 +196,10 @@ public enum ConsumerLog implements LogMessage {
                 Arrays.stream(parts).map(ConsumerLog::printable).toArray());
     }
 
-    /** Ids and types come from other producers, and must not forge or flood log lines. */
+    /**
+     * Shortens a value and reduces it to one line. Ids and types come from other producers, and must not forge or flood
+     * log lines.
+     */
     static String printable(@Nullable Object value) {
         return Log.oneLine(shortened(LogText.of(value)));
     }

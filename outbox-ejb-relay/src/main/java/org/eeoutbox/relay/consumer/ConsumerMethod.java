@@ -25,7 +25,7 @@ import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.LazyResults;
 
 /**
- * An {@code @Incoming} method of a bean class, and what its signature says.
+ * An {@code @Incoming} method of a bean class, with the properties that follow from its signature.
  *
  * @param method the declaration that has the annotation, which the bean may override
  */
@@ -51,7 +51,9 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return beanClass().getName() + "." + method.getName();
     }
 
-    /** Whether this is a bridge or an overridden declaration, and one of the others speaks for the method. */
+    /**
+     * Whether this is a bridge or an overridden declaration, and the list has a nearer declaration of the same method.
+     */
     boolean yieldsToOneOf(List<ConsumerMethod> others) {
         List<Method> nearestFirst = signature.declarations();
         return others.stream()
@@ -59,7 +61,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                         && nearestFirst.indexOf(other.method) < nearestFirst.indexOf(method));
     }
 
-    /** The {@code @Idempotent} name that stands beside this declaration, on the method or its class. */
+    /** Returns the {@code @Idempotent} name on this declaration or its class, ignoring overridden methods. */
     Optional<String> declaredName() {
         return Optional.ofNullable(method.getAnnotation(Idempotent.class))
                 .or(() -> Optional.ofNullable(method.getDeclaringClass().getAnnotation(Idempotent.class)))
@@ -70,7 +72,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return signature().idempotentName();
     }
 
-    /** Without the package, so that moving the class does not strand its parked events. */
+    /**
+     * Returns the {@code @Idempotent} name, or else the simple name of the bean's class. The package is left out, so
+     * that moving the class does not strand its parked events.
+     */
     String consumerName() {
         return idempotentName().orElseGet(beanClass()::getSimpleName);
     }
@@ -101,7 +106,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return payload().getType().getName().equals(MESSAGE);
     }
 
-    /** With the inbox, the commit is the ack. */
+    /**
+     * Whether the method must ack its {@code Message} itself. An {@code @Idempotent} method never has to, since its
+     * commit counts as the ack.
+     */
     boolean acksManually() {
         return takesMessage()
                 && idempotentName().isEmpty()
@@ -120,7 +128,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                         .isEmpty();
     }
 
-    /** Whether its transaction type is {@code MANDATORY}, so that its caller has to begin one. */
+    /** Whether the method's transaction type is {@code MANDATORY}, so that the outbox has to begin a transaction. */
     boolean needsTransaction() {
         Method own = signature.method();
         return Stream.<AnnotatedElement>of(own, beanClass(), own.getDeclaringClass())
@@ -132,7 +140,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                 .isPresent();
     }
 
-    /** As text, since the test kit runs without the EJB API. */
+    /** Finds an EJB annotation by name and returns it as text, since the test kit runs without the EJB API. */
     private static Optional<String> ejbAnnotation(AnnotatedElement element, String simpleName) {
         return annotation(element, "jakarta.ejb." + simpleName);
     }
@@ -144,7 +152,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                 .findFirst();
     }
 
-    /** A {@code Message} that declares no payload type gets bytes. */
+    /**
+     * Returns the type to which payloads are decoded, which is {@code byte[]} for a {@code Message} without a payload
+     * type.
+     */
     Type payloadType() {
         Type type = payload().getParameterizedType();
         if (takesMessage()) {
@@ -162,7 +173,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return raw instanceof Class<?> plain ? plain : Object.class;
     }
 
-    /** Whether Reactive Messaging could not serve the method, whatever its connector delivers. */
+    /**
+     * Whether only the outbox can call this method, because Reactive Messaging could not supply its arguments or its
+     * event id with any connector.
+     */
     boolean needsTypedDelivery() {
         if (payloads().size() < method.getParameterCount()) {
             return true;
@@ -187,7 +201,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return unsupported().isEmpty() && !raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
     }
 
-    /** Why the delivery engine cannot call the method, and the fix. */
+    /** Returns why the delivery engine cannot call the method, with the fix. Empty if it can. */
     Optional<String> unsupported() {
         if (payloads().size() != 1
                 || OF_CONNECTOR.matcher(raw(payloadType()).getName()).matches()

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import org.eeoutbox.internal.consumer.Parking;
 
 /**
- * How the outbox serves the typed consumers of one channel. Immutable.
+ * The event source, settings and methods of one channel's typed consumers. Immutable.
  *
- * @param methods what the outbox calls, each with the events that it takes
+ * @param methods the methods that the outbox calls, each with the events that it accepts
  * @param incoming empty for local delivery
  */
 public record ConsumerPlan(
@@ -19,13 +19,13 @@ public record ConsumerPlan(
         Map<ConsumerMethod, EventSelector> methods,
         Optional<IncomingChannel> incoming) {
 
-    /** Where the events come from. */
+    /** Where a channel's consumers get their events from. */
     public enum Source {
-        /** From the relay, in process. */
+        /** The relay delivers the events in process. */
         LOCAL,
-        /** From the broker that the application publishes this channel to. */
+        /** The events are read back from the broker to which the application publishes this channel. */
         LOOPBACK,
-        /** From the incoming channel of the same name. */
+        /** The events come from the connector of the incoming channel with the same name. */
         CONNECTOR
     }
 
@@ -33,7 +33,9 @@ public record ConsumerPlan(
         return settings.channel();
     }
 
-    /** For each consumer's own channel, those in which it has parked under its former names. Empty unless the channel parks. */
+    /**
+     * Maps each consumer's parking channel to the parking channels of its former names. Empty unless the channel parks.
+     */
     public Map<String, List<String>> formerChannels() {
         Map<String, List<String>> channels = new TreeMap<>();
         for (ConsumerMethod method : methods.keySet()) {
@@ -52,7 +54,10 @@ public record ConsumerPlan(
         return settings.concurrency().orElse(source == Source.LOCAL ? localDefault : 1);
     }
 
-    /** How many connections its calls can need at once. A diverted consumer's calls run beside those of the channel. */
+    /**
+     * Returns how many database connections the channel's calls can need at once. A diverted consumer's calls run in
+     * addition to the channel's concurrency.
+     */
     public int connections(int localConcurrency) {
         int concurrency = concurrency(localConcurrency);
         int consumers = (int) methods.keySet().stream()

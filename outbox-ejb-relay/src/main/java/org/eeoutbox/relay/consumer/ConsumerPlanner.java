@@ -39,7 +39,12 @@ public final class ConsumerPlanner {
     private final ConfigReader values;
     private final IncomingReader reader;
 
-    /** The direct connectors are those that the outbox opens itself, without Reactive Messaging. A standalone outbox prefers them. */
+    /**
+     * Creates a planner for the discovered consumers.
+     *
+     * @param directConnectors the connectors that the outbox opens itself, without Reactive Messaging
+     * @param standalone whether a loopback channel prefers a direct connector to the server's
+     */
     public ConsumerPlanner(ConsumerFacts facts, Config config, Set<String> directConnectors, boolean standalone) {
         this.facts = facts;
         this.config = config;
@@ -48,7 +53,7 @@ public final class ConsumerPlanner {
     }
 
     /**
-     * Plans one of the channels that the methods name.
+     * Plans the delivery to one channel's {@code @Incoming} methods.
      *
      * @param ofOutbox the channels that the application's events are stored for
      * @return empty if the methods are left to Reactive Messaging
@@ -78,7 +83,10 @@ public final class ConsumerPlanner {
         });
     }
 
-    /** Reads the incoming channel's attributes again, now that configuration maps can be read. No decision changes. */
+    /**
+     * Completes a plan with the connector attributes from configuration map beans, which cannot be read during
+     * discovery. The plan's source, settings and methods stay the same.
+     */
     public ConsumerPlan refine(ConsumerPlan plan, Function<String, Map<String, Object>> maps) {
         return new ConsumerPlan(
                 plan.source(),
@@ -117,7 +125,10 @@ public final class ConsumerPlanner {
         return Optional.empty();
     }
 
-    /** {@code ..._INCOMING_ORDERS_LOOPBACK_GROUP_ID} also begins like the variables of the channel {@code orders}. */
+    /**
+     * Whether a key is an environment variable of another channel with a longer name. For example, {@code
+     * ..._INCOMING_ORDERS_LOOPBACK_GROUP_ID} also begins like the variables of the channel {@code orders}.
+     */
     private boolean isVariableOfAnother(String key, String channel) {
         ConfigKey variable = ConfigKey.variableOf(key.replace("\"", ""));
         return new ConfigKeys(config).hasVariable(variable.text())
@@ -128,7 +139,10 @@ public final class ConsumerPlanner {
                         .anyMatch(prefix -> variable.after(prefix).isPresent());
     }
 
-    /** A connector's channel is left to Reactive Messaging if that can serve its methods. */
+    /**
+     * Whether the outbox calls the methods of a connector's channel itself. A channel of a server's connector is left
+     * to Reactive Messaging if that can call its methods.
+     */
     private boolean takesOver(String channel, ChannelProperties incoming) {
         List<ConsumerMethod> methods = facts.methodsOf(channel);
         boolean callable = methods.stream().allMatch(each -> each.unsupported().isEmpty());
@@ -138,7 +152,8 @@ public final class ConsumerPlanner {
                         && methods.stream().noneMatch(ConsumerMethod::takesMessage)
                         && reader.deserializer(channel, channel, incoming).isPresent());
         return (callable && reader.isDirect(incoming))
-                // With bridges and overridden methods, since a channel that changes hands would change its group.
+                // Bridges and overridden methods count too, since a channel that moved between the outbox and Reactive
+                // Messaging would change its consumer group.
                 || (callable ? facts.declarationsOf(channel) : methods)
                         .stream().anyMatch(ConsumerMethod::needsTypedDelivery)
                 || (raw
@@ -163,7 +178,11 @@ public final class ConsumerPlanner {
         return selector;
     }
 
-    /** A {@code failure-strategy} outranks the general {@code on-failure}, which parks only where that is possible. */
+    /**
+     * Reads a channel's settings and resolves its {@code on-failure}. A connector's {@code failure-strategy} overrides
+     * the general {@code on-failure}, and a general {@code park} falls back to {@code retry} where parking is
+     * impossible.
+     */
     private ConsumerSettings settings(String channel, Optional<String> incoming) {
         boolean nacks = incoming.filter(name -> reader.hasFailureStrategy(channel, name))
                 .isPresent();
@@ -190,13 +209,16 @@ public final class ConsumerPlanner {
 
     private OnFailure generalOnFailure() {
         SettingValue general = values.get(Setting.CONSUMER_ON_FAILURE, Setting.ALL_CHANNELS);
-        // An external reader would publish the parked events.
+        // With an external reader the default is to retry, since that reader would publish the parked events.
         return general.isSet() || RelayMode.of(config) != RelayMode.EXTERNAL
                 ? ConsumerSettings.onFailure(general)
                 : OnFailure.RETRY;
     }
 
-    /** Parking would put a view's nodes into one group, so that each saw only a part of the topic. */
+    /**
+     * Returns why a channel cannot park by default, if it cannot. For a view in memory, parking would put all nodes
+     * into one consumer group, so that each saw only a part of the topic.
+     */
     private Optional<String> whyNotParked(String channel, IncomingChannel incoming) {
         if (incoming.commitsNoOffsets() && !facts.usesInbox(channel)) {
             return Optional.of("it commits no offsets, as for a view in memory that needs every event on each node");
@@ -261,8 +283,8 @@ public final class ConsumerPlanner {
     }
 
     /**
-     * Warns of the local channels for which the application fires nothing. An {@code Event<Object>} can fire any class, so beside one
-     * it takes a key of the incoming channel to show that a broker was meant.
+     * Returns a warning for each local channel on which the application fires nothing. An {@code Event<Object>} can
+     * fire any class, so if one is injected, only channels with an {@code mp.messaging.incoming} key are reported.
      */
     public List<PendingLogMessage> neverFired(List<ConsumerPlan> plans) {
         Set<String> fired = new TreeSet<>(Channels.configured(config));
@@ -291,12 +313,12 @@ public final class ConsumerPlanner {
         return Optional.of(reader.incoming(channel)).filter(each -> facts.usesInbox(channel) && hasConnector(each));
     }
 
-    /** Throws if one of the refined plans reads under a derived name, and the application has ruled that out. */
+    /** Throws if a consumer group, queue or subscription has a derived name, and the configuration forbids that. */
     public void checkNames(List<ConsumerPlan> plans) {
         new DerivedNames(facts, config).check(plans);
     }
 
-    /** What the log is to say of the refined plans. */
+    /** Returns the messages to log at startup: where each channel's events come from, and any warnings. */
     public List<PendingLogMessage> notices(List<ConsumerPlan> plans, boolean relaying) {
         List<PendingLogMessage> notices = new ArrayList<>();
         for (ConsumerPlan plan : plans) {

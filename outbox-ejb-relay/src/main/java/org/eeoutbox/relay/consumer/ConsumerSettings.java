@@ -15,7 +15,7 @@ import org.eeoutbox.relay.EventNames;
  *
  * @param concurrency empty if it is not set
  * @param timeout empty if calls may take any time
- * @param timeoutKey the key that has set it, for messages
+ * @param timeoutKey the key that has set the timeout, for messages
  */
 public record ConsumerSettings(
         String channel,
@@ -31,11 +31,11 @@ public record ConsumerSettings(
         ForeignFormat foreign,
         EventNames names) {
 
-    /** What happens to an event that no consumer takes. */
+    /** What happens to an event whose type no consumer accepts. */
     public enum UnknownTypes {
         /** The default: a local event is skipped only by an application that fires such events. */
         AUTO,
-        /** A local event stays for another deployment, also if this one fires it. */
+        /** A local event is left for another deployment, even if this deployment fires such events. */
         KEEP,
         SKIP,
         FAIL
@@ -49,7 +49,11 @@ public record ConsumerSettings(
         PARK
     }
 
-    /** The fallback applies if the channel has no {@code on-failure} of its own. */
+    /**
+     * Reads and validates a channel's settings.
+     *
+     * @param fallback applies if the channel has no {@code on-failure} of its own
+     */
     static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
         SettingValue concurrency = value(config, Setting.CONSUMER_CONCURRENCY, channel);
         SettingValue timeout = value(config, Setting.CONSUMER_TIMEOUT, channel);
@@ -69,20 +73,20 @@ public record ConsumerSettings(
                 EventNames.read(config));
     }
 
-    /** The channel's own key, unless only the general one is set. */
+    /** Reads a setting for a channel, falling back to the key for all channels. */
     static SettingValue value(ConfigReader config, Setting setting, String channel) {
         SettingValue own = config.get(setting, channel);
         SettingValue general = config.get(setting, Setting.ALL_CHANNELS);
         return general.isSet() && !own.isSet() ? general : own;
     }
 
-    /** Reads one key, without a fallback. */
+    /** Reads the channel's own {@code on-failure}, without falling back to the general key. */
     static Optional<OnFailure> onFailure(ConfigReader config, String channel) {
         SettingValue value = config.get(Setting.CONSUMER_ON_FAILURE, channel);
         return value.isSet() ? Optional.of(onFailure(value)) : Optional.empty();
     }
 
-    /** The value or its default. {@code quarantine} is the older spelling of {@code park}. */
+    /** Parses an {@code on-failure} value or its default. {@code quarantine} is the older spelling of {@code park}. */
     static OnFailure onFailure(SettingValue value) {
         return value.is("quarantine")
                 ? OnFailure.PARK
@@ -98,12 +102,12 @@ public record ConsumerSettings(
         return key(channel, attribute);
     }
 
-    /** How the log names one of the channel's events. */
+    /** Returns the text that identifies an event in log messages. */
     public String nameOf(Envelope event) {
         return names.of(event.metadata());
     }
 
-    /** Whether a broker's channel takes further events before it has acked one. */
+    /** Whether a broker's channel receives further events before the current one is acked. */
     public boolean readsAhead() {
         return concurrency.isPresent() || parks() || batchSize > 1;
     }
@@ -113,7 +117,10 @@ public record ConsumerSettings(
         return concurrency.orElse(1) * batchSize;
     }
 
-    /** Whether one of so many consumers is diverted when it is slow. Without spare threads, it would block the others even then. */
+    /**
+     * Whether a slow consumer can be diverted, given the number of the channel's consumers. That needs spare threads,
+     * since even a diverted consumer would otherwise block the others.
+     */
     public boolean diverts(int consumers) {
         return parks() && consumers > 1 && spareThreads > 0;
     }

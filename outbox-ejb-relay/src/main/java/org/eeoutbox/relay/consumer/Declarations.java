@@ -13,10 +13,13 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.spi.MessagingKeys;
 
-/** What the plan says of the names that outlive a deployment, for the test kit's contract check. Immutable. */
+/**
+ * Lists the event classes and consumer groups that must stay stable across deployments, for the test kit's contract
+ * check. Immutable.
+ */
 public record Declarations(List<ConsumerPlan> plans, ConsumerFacts facts, Config config) {
 
-    /** The marked classes that the application has an {@code Event} for. */
+    /** Returns the {@code @Outboxed} classes for which the application injects an {@code Event}. */
     public Set<Class<?>> fired() {
         return facts.fired().stream().map(EventKnowledge.Fired::marked).collect(Collectors.toSet());
     }
@@ -50,7 +53,7 @@ public record Declarations(List<ConsumerPlan> plans, ConsumerFacts facts, Config
         return groups;
     }
 
-    /** A JMS queue has no subscription, whatever the default says. */
+    /** Whether a JMS channel reads a topic. A queue has no subscription, even though that attribute has a default. */
     static boolean isTopic(ChannelProperties incoming) {
         return incoming.value("destination-type")
                 .filter(type -> type.matches("(?i).*topic"))

@@ -8,7 +8,10 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** What a consumer gets that takes a {@code Message}. A nack fails the delivery; success needs an ack only with {@code MANUAL}. */
+/**
+ * The {@code Message} that is passed to a consumer with such a parameter. A nack fails the delivery; success needs an
+ * ack only with {@code MANUAL}.
+ */
 final class DeliveredMessage implements Message<Object> {
 
     private final @Nullable Object payload;
@@ -27,7 +30,7 @@ final class DeliveredMessage implements Message<Object> {
         return payload;
     }
 
-    /** Completes with the first ack or nack. */
+    /** Returns a stage that completes when the consumer first acks or nacks this message. */
     CompletionStage<Void> responded() {
         return responded;
     }

@@ -18,7 +18,10 @@ record DerivedNames(ConsumerFacts facts, Config config) {
     private static final String QUEUE = "queue.name";
     private static final String SUBSCRIPTION = "subscription";
 
-    /** The advice to pin a channel's name, if that is derived. */
+    /**
+     * Returns the log messages that advise configuring a fixed name for a channel's derived group, queue or
+     * subscription.
+     */
     List<PendingLogMessage> advice(String channel, ChannelProperties source) {
         boolean afterClass = facts.groupName(channel).isEmpty();
         List<PendingLogMessage> notices = new ArrayList<>();
@@ -36,7 +39,10 @@ record DerivedNames(ConsumerFacts facts, Config config) {
         return notices;
     }
 
-    /** Throws with the lines for all channels at once, unless derived names are allowed. */
+    /**
+     * Throws if names are derived although that is not allowed. The error lists the configuration lines to add, for all
+     * channels at once.
+     */
     void check(List<ConsumerPlan> plans) {
         if (new ConfigReader(config).get(Setting.MESSAGING_DERIVED_NAMES).flag()) {
             return;

@@ -21,17 +21,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventKnowledge {
 
-    /** A marked class, and the type of an injected {@code Event} that is above or below it. */
+    /**
+     * An {@code @Outboxed} class, and the type argument of an injected {@code Event} that is its supertype or subtype.
+     */
     record Fired(Class<?> marked, Class<?> injected) {
 
-        /** The subtypes are the names in an event's headers. */
+        /** Whether the injected {@code Event} can have fired an event that has these subtype names in its headers. */
         boolean includes(List<String> subtypes) {
             return (injected.isAssignableFrom(marked) || subtypes.contains(Subtypes.name(marked, injected)))
                     && (subtypes.isEmpty() || Subtypes.exists(marked, subtypes.get(0)));
         }
     }
 
-    /** Without a class, it is one that the configuration maps. */
+    /**
+     * An event type that the application can fire. {@code fired} is null if the type is mapped in the configuration
+     * instead of annotated.
+     */
     private record Declared(
             String channel,
             String type,

@@ -19,12 +19,15 @@ import org.eeoutbox.spi.MappedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events that a consumer takes, and the class for each. All classes are found at deployment, from the parameter's
- * type; a message can only choose among them.
+ * The event types that a consumer accepts, and the class to which each is deserialized. All classes are found at
+ * deployment, from the parameter's type; a message can only choose among them.
  */
 public record EventSelector(List<Choice> choices) {
 
-    /** A null type or subtype matches any; version 0 reads every version as it is. */
+    /**
+     * One accepted event type and its Java type. A null type or subtype matches any, and version 0 accepts every
+     * version without upcasting.
+     */
     public record Choice(@Nullable String type, @Nullable String subtype, int version, Type javaType) {
 
         boolean matches(EventMetadata event) {
@@ -50,7 +53,10 @@ public record EventSelector(List<Choice> choices) {
         }
     }
 
-    /** The events that a class stands for; none if neither it nor a permitted subtype is marked. */
+    /**
+     * Returns a selector for the events of a class. It matches nothing if neither the class nor a permitted subtype has
+     * an event type.
+     */
     public static EventSelector of(Class<?> type, Config config) {
         return new EventSelector(choices(type, Set.of(), config));
     }
@@ -83,7 +89,10 @@ public record EventSelector(List<Choice> choices) {
                 .toList();
     }
 
-    /** The classes that are declared together with an event class, as far as a deserializer can create them. */
+    /**
+     * Returns the subtypes that are nested in the same top-level class as an event class, and that a deserializer can
+     * instantiate.
+     */
     private static Stream<Class<?>> nestmates(Class<?> root) {
         if (EventClasses.hierarchy(root).stream().noneMatch(each -> each.isAnnotationPresent(Outboxed.class))) {
             return Stream.empty();
@@ -101,7 +110,10 @@ public record EventSelector(List<Choice> choices) {
         return Stream.concat(Stream.of(type), Arrays.stream(permitted).flatMap(EventSelector::withPermitted));
     }
 
-    /** As in capture, the nearest marked supertype names the event, and a class wins over an interface. */
+    /**
+     * Finds the event type of a Java type. As in capture, the nearest annotated or mapped supertype decides, and a
+     * class wins over an interface.
+     */
     private static Optional<Choice> choice(Type javaType, Config config) {
         Class<?> actual = ConsumerMethod.raw(javaType);
         List<Class<?>> marked = EventClasses.hierarchy(actual).stream()
@@ -133,12 +145,15 @@ public record EventSelector(List<Choice> choices) {
                 .map(name -> new Choice(name, null, reader.number(mapping + "version", 1, 1, Integer.MAX_VALUE), type));
     }
 
-    /** Empty if the event is not one of these. */
+    /** Chooses the Java type for an event; empty if the consumer does not accept the event. */
     public Optional<Choice> select(EventMetadata event) {
         return choices.stream().filter(choice -> choice.matches(event)).findFirst();
     }
 
-    /** The class to read an event as if it cannot be read as its own, which the consumer has not asked for. */
+    /**
+     * Returns a concrete base class to try when an event cannot be deserialized as its subtype. The consumer has not
+     * asked for that subtype.
+     */
     Optional<Choice> fallback(Choice chosen, EventMetadata event) {
         Class<?> own = ConsumerMethod.raw(chosen.javaType());
         return choices.stream()

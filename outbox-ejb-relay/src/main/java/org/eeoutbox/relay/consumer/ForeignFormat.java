@@ -35,7 +35,7 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final char UNDECODABLE = 0xFFFD;
 
-    /** Leaves every message as it is. */
+    /** Returns a format that leaves every message unchanged. */
     static ForeignFormat none(String channel) {
         return new ForeignFormat(channel, Map.of(), Optional.of(false));
     }
@@ -52,7 +52,9 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
         return connectJson.orElse(!headers.isEmpty());
     }
 
-    /** Whether an event seems to come from Kafka Connect, and nothing says what to do about that. */
+    /**
+     * Whether a payload seems wrapped by Kafka Connect's JsonConverter, while no setting decides whether to unwrap it.
+     */
     boolean overlooksConnectJson(Envelope event) {
         return connectJson.isEmpty()
                 && !unwraps()
@@ -61,8 +63,9 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
     }
 
     /**
-     * Takes the id and the type from their headers. Where one is missing, only a CloudEvent keeps its own attribute; and a parked
-     * copy, if the header is a {@code ce_} one, which it stores only as the attribute.
+     * Sets an event's id and type from the configured headers. If a header is missing, its attribute is removed, with
+     * two exceptions. A CloudEvent keeps its own attribute. The attribute also stays if the configured header is its
+     * {@code ce_} form, which a parked copy stores only as the attribute.
      */
     public Envelope identify(Envelope event) {
         if (headers.isEmpty()) {
@@ -80,13 +83,15 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
         });
         String id = headers.containsKey(ID) ? attributes.get(ID) : null;
         if (id != null && !UUID.matcher(id).matches()) {
-            // Two producers may both number their events from 1.
+            // An id that is no UUID needs a source, since two producers may both number their events from 1.
             attributes.putIfAbsent("source", metadata.topic().orElse(channel));
         }
         return new Envelope(RecordMetadata.withAttributes(metadata, attributes), event.payload());
     }
 
-    /** A binary value is given in Base64, since different ones can decode to the same text. */
+    /**
+     * Reads a header as text. A binary value is returned in Base64, since different bytes can decode to the same text.
+     */
     private Optional<String> valueOf(EventMetadata event, String header) {
         Optional<String> text = event.header(header);
         if (text.isPresent() && !isText(text.get())) {
@@ -110,7 +115,10 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
         return unwraps() ? ConnectJson.unwrap(written) : Optional.of(written);
     }
 
-    /** The event as release 5 identified it, if that differs: it decoded a binary id inside JsonConverter's envelope as text. */
+    /**
+     * Returns the event with the id that release 5 gave it, if that differs. Release 5 decoded a binary id inside
+     * JsonConverter's envelope as text.
+     */
     Optional<Envelope> withFormerId(Envelope event) {
         return Optional.ofNullable(headers.get(ID))
                 .flatMap(event.metadata()::header)
@@ -126,7 +134,10 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
                 });
     }
 
-    /** An identified event as its consumers get it. Throws if it lacks one of the headers. */
+    /**
+     * Prepares an event for its consumers, unwrapping Kafka Connect's key and value if configured. Throws if the
+     * configured id or type header was missing.
+     */
     Envelope open(Envelope event) {
         EventMetadata metadata = event.metadata();
         headers.forEach((attribute, header) -> {
@@ -166,7 +177,10 @@ public record ForeignFormat(String channel, Map<String, String> headers, Optiona
                 + "=VALUE.");
     }
 
-    /** A parked copy stores a header whose name the outbox does not allow as the value of another. */
+    /**
+     * Returns the name under which {@code outboxctl repair} sets a header of a parked copy. A name that the outbox does
+     * not allow is escaped into the value of another header.
+     */
     private static String inCopy(String attribute, String header) {
         try {
             Repair.headerChanges(Map.of(header, ""));

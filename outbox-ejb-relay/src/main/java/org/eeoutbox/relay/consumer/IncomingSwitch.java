@@ -31,7 +31,10 @@ final class IncomingSwitch implements InvocationHandler {
         dispatched = true;
     }
 
-    /** Equality is identity, because Weld shares equal sets of annotations between methods. */
+    /**
+     * Implements the annotation proxy. It is equal only to itself, because Weld shares equal sets of annotations
+     * between methods.
+     */
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
         return switch (method.getName()) {

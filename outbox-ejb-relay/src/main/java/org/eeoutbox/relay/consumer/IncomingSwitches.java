@@ -8,12 +8,18 @@ import java.util.Map;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.TransactionWatched;
 
-/** Takes consumers from Reactive Messaging in a container with portable extensions. Thread-safe. */
+/**
+ * Hides the consumers that the outbox calls itself from Reactive Messaging, in a container with portable extensions.
+ * Thread-safe.
+ */
 public final class IncomingSwitches {
 
     private final List<Map.Entry<ConsumerMethod, IncomingSwitch>> switches = new ArrayList<>();
 
-    /** Prepares a method while its class is discovered. Changes all declarations, since containers differ in which one they intercept. */
+    /**
+     * Replaces a method's {@code @Incoming} with an {@link IncomingSwitch} while its class is discovered. Changes all
+     * declarations, since containers differ in which one they intercept.
+     */
     public synchronized void add(ConsumerMethod consumer, AnnotatedTypeConfigurator<?> type) {
         type.filterMethods(each -> consumer.signature().declarations().contains(each.getJavaMember()))
                 .forEach(method -> {

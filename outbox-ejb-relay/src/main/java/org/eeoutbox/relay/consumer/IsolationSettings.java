@@ -8,7 +8,8 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
 
 /**
- * The optional ways to keep one consumer's trouble to itself. Both need {@code on-failure=park}.
+ * The settings {@code park-slower-than} and {@code circuit-breaker}, which isolate a slow or failing consumer. Both
+ * need {@code on-failure=park}.
  *
  * @param parkSlowerThan a call that takes longer diverts the consumer, also if it succeeds
  */
@@ -16,7 +17,7 @@ public record IsolationSettings(Optional<Duration> parkSlowerThan, boolean circu
 
     public static final IsolationSettings NONE = new IsolationSettings(Optional.empty(), false);
 
-    /** Reads the keys of all channels, of one channel or of one consumer. */
+    /** Reads the isolation settings of one scope: all channels, one channel or one consumer. */
     static IsolationSettings read(ConfigReader config, String scope, IsolationSettings fallback) {
         SettingValue limit = config.get(Setting.CONSUMER_PARK_SLOWER_THAN, scope);
         SettingValue breaker = config.get(Setting.CONSUMER_CIRCUIT_BREAKER, scope);
@@ -28,7 +29,10 @@ public record IsolationSettings(Optional<Duration> parkSlowerThan, boolean circu
         return new IsolationSettings(slowerThan, decides ? breaker.flag() : fallback.circuitBreaker());
     }
 
-    /** For a channel that does not park. The general keys apply only to those that do, so they are not checked. */
+    /**
+     * Throws if an isolation setting is enabled for a channel that does not park. The general keys are not checked,
+     * since they apply only to channels that park.
+     */
     static void requireOff(ConfigReader config, String scope, ConsumerSettings channel) {
         IsolationSettings own = read(config, scope, NONE);
         if (!own.equals(NONE)) {

@@ -11,7 +11,7 @@ import org.eeoutbox.spi.PayloadProtector;
 /** Decides which failures may quote a decrypted payload. */
 record Redaction(List<PayloadProtector> protectors) {
 
-    /** The failure, without its messages if they may quote the event. */
+    /** Returns the failure, with its exception messages removed if they may quote a decrypted payload. */
     Throwable of(EventMetadata event, Throwable failure) {
         return appliesTo(event, failure) ? RedactedException.of(failure) : failure;
     }
@@ -22,7 +22,10 @@ record Redaction(List<PayloadProtector> protectors) {
                 && !isOwnDiagnosis(failure);
     }
 
-    /** Such as a missing key, upcaster or earlier event. An API class is no proof: applications can throw it too. */
+    /**
+     * Whether the outbox itself threw a failure that quotes no payload, as for a missing key, upcaster or earlier
+     * event. The stack trace decides, since applications can throw the API's exceptions too.
+     */
     private static boolean isOwnDiagnosis(Throwable failure) {
         StackTraceElement[] trace = failure.getStackTrace();
         if (!(failure instanceof OutboxException) || trace.length == 0 || failure.getSuppressed().length > 0) {

@@ -23,33 +23,48 @@ import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 
 /**
- * Warns, once for each event type and property, of a JSON payload that looks as if a property had been renamed. A comparison
- * costs more than reading the payload, so each sequence of property names is compared once, and then only a sample. Thread-safe.
+ * Warns, once for each event type and property, of a JSON payload that looks as if a property had been renamed. A
+ * comparison costs more than reading the payload, so each sequence of property names is compared once, and then only a
+ * sample. Thread-safe.
  *
- * <p>JSON-B omits a property that is null. To a class that takes only some of an event's properties, that looks like a rename.
- * So such a class needs more evidence: the property cannot be null, it has vanished as a new name appeared, or it never comes.
+ * <p>JSON-B omits a property that is null. If a class maps only some of an event's properties, that looks like a
+ * rename. So such a class needs more evidence: the property is primitive, it has vanished as a new name appeared, or no
+ * payload ever has it.
  *
- * <p>A name from the payload is withheld if the payload is encrypted, or if the name looks like data, such as an address.
+ * <p>A name from the payload is withheld if the payload is encrypted, or if the name looks like data, such as an
+ * address.
  */
 final class RenameWatch {
 
-    /** Maps and arrays give a class endless sequences. Beyond this number, only some payloads are compared. */
+    /**
+     * The maximum number of distinct sequences of property names to remember, since maps and arrays can produce any
+     * number. Beyond it, only a sample of the payloads is compared.
+     */
     static final int MAX_SHAPES = 1_000;
 
     static final int SAMPLE = 1_000;
 
-    /** A class without an event type gets whatever types producers send. */
+    /**
+     * The maximum number of event types that are tracked for one class. A class without an event type gets whatever
+     * types producers send.
+     */
     static final int MAX_TYPES = 100;
 
     private static final int MAX_NAMES = 10;
 
-    /** A producer may send a map where the class has a bean. Its keys, such as addresses or ids, are data. */
+    /**
+     * Matches the property names that are safe to log. A producer may send a map where the class has a bean, and its
+     * keys, such as addresses or ids, are data.
+     */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_$@][\\p{L}_-]{0,49}\\d{0,2}");
 
-    /** What the objects of one class have had so far. */
+    /**
+     * The property names of one class that no payload has had, that the class does not know, and that have been
+     * reported.
+     */
     private record History(Set<String> neverSent, Set<String> unknown, Set<String> reported) {}
 
-    /** The payloads of one event type that were read as one class. */
+    /** Statistics on the payloads of one event type that were read as one class. */
     private static final class Seen {
         final Set<Long> shapes = ConcurrentHashMap.newKeySet();
         final AtomicLong count = new AtomicLong();
@@ -61,7 +76,10 @@ final class RenameWatch {
                     .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
         }
 
-        /** The missing properties that seem renamed. A report needs a missing and an unknown name that no earlier one had. */
+        /**
+         * Returns the missing properties that seem renamed. Empty unless both a missing and an unknown name have not
+         * been reported yet.
+         */
         synchronized List<String> renamed(UnmatchedProperties object, long payloads) {
             History history = byOwner.computeIfAbsent(
                     object.owner(),
@@ -99,7 +117,10 @@ final class RenameWatch {
         this.comparison = comparison;
     }
 
-    /** Only the outbox's own deserializers can tell which names they take. */
+    /**
+     * Creates the rename check for a deserializer. It does nothing for a custom one, since only the outbox's own can
+     * list the names that they read.
+     */
     static RenameWatch of(PayloadDeserializer deserializer) {
         if (deserializer instanceof InspectedSerializer own) {
             return new RenameWatch(own::compare);
@@ -107,7 +128,7 @@ final class RenameWatch {
         return new RenameWatch((payload, type) -> List.of());
     }
 
-    /** The JSON names of a class. Empty unless it is read property by property. */
+    /** Returns the JSON property names of a class. Empty unless the class is deserialized property by property. */
     List<String> propertiesOf(Type target) {
         return properties.computeIfAbsent(
                 target,
@@ -125,7 +146,7 @@ final class RenameWatch {
         return own.size() == 1 ? Set.copyOf(own.get(0).unknown()) : Set.of();
     }
 
-    /** Takes a payload that has been read successfully. Never fails its delivery. */
+    /** Warns if a successfully deserialized payload seems to have a renamed property. Never fails the delivery. */
     void check(EventMetadata event, byte[] payload, Type target, boolean encrypted) {
         Map<String, Seen> byType = byClass.computeIfAbsent(target, any -> new ConcurrentHashMap<>());
         String type = ConsumerLog.shortened(event.attribute("type").orElse(""));
@@ -155,7 +176,7 @@ final class RenameWatch {
         try {
             return comparison.apply(payload, target);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            // The deserializer has accepted the payload, and this exception may quote it.
+            // The exception is not logged, since it may quote the payload, which the deserializer has accepted anyway.
             return List.of();
         }
     }
@@ -185,7 +206,7 @@ final class RenameWatch {
         return hash;
     }
 
-    /** A step of FNV-1a. */
+    /** Adds one byte to an FNV-1a hash. */
     private static long mix(long hash, byte next) {
         return (hash ^ next) * 0x100000001b3L;
     }

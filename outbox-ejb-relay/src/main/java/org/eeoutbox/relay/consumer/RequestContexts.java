@@ -21,7 +21,10 @@ public final class RequestContexts {
     private final Instance<RequestContextController> controllers;
     private final BeanManager beanManager;
 
-    /** Creating a controller for each call is costly. There are as many as have been used at once. */
+    /**
+     * A pool of controllers, since creating one for each call is costly. It grows to the largest number that was in use
+     * at once.
+     */
     private final Queue<RequestContextController> idle = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable List<Bean<?>> scoped;
@@ -31,7 +34,7 @@ public final class RequestContexts {
         this.beanManager = beans.select(BeanManager.class).get();
     }
 
-    /** Uses the thread's request if it has one, and otherwise a new one. */
+    /** Runs work in the thread's request context, or in a new one if none is active. */
     public <T, E extends Exception> T within(Work<T, E> work) throws E {
         try (Request request = open()) {
             request.activate();
@@ -39,12 +42,12 @@ public final class RequestContexts {
         }
     }
 
-    /** The same for a caller that activates and closes the request itself. */
+    /** Returns a request context that the caller must activate and close itself. */
     Request open() {
         return new Request();
     }
 
-    /** Returns what destroys the beans that the thread's request gets from now on. */
+    /** Returns an action that destroys the request-scoped beans that are created on this thread from now on. */
     Runnable checkpoint() {
         AlterableContext context = (AlterableContext) beanManager.getContext(RequestScoped.class);
         List<Bean<?>> absent =

@@ -5,8 +5,8 @@ import java.util.Map;
 /**
  * The retry policies of one channel. Immutable.
  *
- * @param channel applies to a failure that is no consumer's, such as an unreadable message
- * @param consumers by name
+ * @param channel the policy for a failure that belongs to no single consumer, such as an unreadable message
+ * @param consumers the policies by consumer name
  */
 public record RetryPolicies(RetryPolicy channel, Map<String, RetryPolicy> consumers) {
 

@@ -14,18 +14,22 @@ import org.eeoutbox.relay.engine.RelayConfig;
  * How one consumer's failures are retried. Immutable.
  *
  * @param ownDelays whether a delay is set for the consumer or its channel, rather than for the whole application
- * @param rules the exceptions that are no ordinary failed attempts; of two rules for one class, the first counts
+ * @param rules the exception classes that mean a permanent failure or a wait; of two rules for one class, the first
+ *     counts
  */
 public record RetryPolicy(
         RelayConfig.Retry attempts, boolean ownDelays, List<Rule> rules, IsolationSettings isolation) {
 
-    /** The limit of a wait, so that a wrong {@code Retry-After} cannot shelve an event for years. */
+    /**
+     * The longest wait that a consumer can request, so that a wrong {@code Retry-After} cannot postpone an event for
+     * years.
+     */
     static final Duration LONGEST_WAIT = Duration.ofDays(1);
 
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
 
     /**
-     * What an exception of one class means.
+     * Declares that an exception class means a permanent failure, or a wait before the next call.
      *
      * @param retryAfter empty for a permanent failure
      */
@@ -35,7 +39,10 @@ public record RetryPolicy(
         this(attempts, ownDelays, rules, IsolationSettings.NONE);
     }
 
-    /** Takes only the API's two exceptions for more than a failed attempt. */
+    /**
+     * Returns a policy in which only {@link PermanentFailureException} and {@link RetryAfterException} get special
+     * treatment.
+     */
     public static RetryPolicy of(RelayConfig.Retry attempts) {
         return new RetryPolicy(attempts, false, List.of());
     }
@@ -63,7 +70,7 @@ public record RetryPolicy(
 
     private Optional<Rule> declaredBy(Throwable cause) {
         if (cause instanceof RetryAfterException wait) {
-            // Without a floor, a service that keeps answering "0" would be called in a tight loop.
+            // Without a minimum delay, a service that keeps answering "Retry-After: 0" would be called in a tight loop.
             Duration floor = Collections.min(List.of(SHORTEST_WAIT, attempts.minDelay()));
             Duration delay = Collections.max(List.of(floor, Collections.min(List.of(wait.delay(), LONGEST_WAIT))));
             return Optional.of(new Rule(cause.getClass(), Optional.of(delay)));

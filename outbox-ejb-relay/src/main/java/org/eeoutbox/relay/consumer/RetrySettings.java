@@ -28,10 +28,15 @@ import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.ApplicationLoader;
 
-/** Reads and checks the retry keys of the application, of a channel and of its consumers. Each falls back to the one before. */
+/**
+ * Reads and validates the retry settings. A consumer's settings fall back to its channel's, and those to the
+ * application's.
+ */
 public final class RetrySettings {
 
-    /** Those that also take {@code <channel>@<consumer>} for the channel. */
+    /**
+     * The settings that can be given for a single consumer, with {@code <channel>@<consumer>} in place of the channel.
+     */
     private static final List<Setting> OF_ONE_CONSUMER = List.of(
             Setting.CONSUMER_ATTEMPTS_MAX,
             Setting.CONSUMER_MIN_DELAY,
@@ -62,7 +67,7 @@ public final class RetrySettings {
                 reader.get(Setting.ATTEMPTS_MAX_DELAY).durationFrom(minDelay));
     }
 
-    /** What applies to a consumer without any {@code outbox.consumer.*} key. */
+    /** Returns the attempts and delays of a consumer for which no {@code outbox.consumer.*} key is set. */
     private RelayConfig.Retry defaultAttempts(boolean retriesInDatabase) {
         RelayConfig.Retry application = ofApplication(reader);
         SettingValue ofConsumers = reader.get(Setting.CONSUMER_ATTEMPTS_MAX, Setting.ALL_CHANNELS);
@@ -82,12 +87,15 @@ public final class RetrySettings {
                 reader.get(Setting.CONSUMER_MAX_DELAY, scope).durationFrom(minDelay, fallback.maxDelay()));
     }
 
-    /** What stands for the channel in the keys of one of its consumers. */
+    /** Returns {@code <channel>@<consumer>}, which replaces the channel in the keys of a single consumer. */
     static String scope(String channel, String consumer) {
         return channel + Parking.SEPARATOR + consumer;
     }
 
-    /** Lists the names for which these plans read a setting of {@code outbox.consumer.<channel>}. */
+    /**
+     * Lists the channels and consumers that are valid as {@code <channel>} in an {@code outbox.consumer.<channel>}
+     * setting.
+     */
     public static List<String> scopes(Setting setting, List<ConsumerPlan> plans) {
         List<String> scopes = new ArrayList<>();
         for (ConsumerPlan plan : plans) {
@@ -142,7 +150,10 @@ public final class RetrySettings {
         return policy(scope, fallback, loaders, list -> false);
     }
 
-    /** The lists of different scopes add up, but a consumer's own list replaces the one under its former name. */
+    /**
+     * Reads one scope's retry policy on top of a fallback. The exception lists of different scopes add up, but a
+     * consumer's own list replaces the one under its former name.
+     */
     private RetryPolicy policy(
             String scope, RetryPolicy fallback, List<ClassLoader> loaders, Predicate<Setting> replaced) {
         String permanent = Setting.CONSUMER_PERMANENT_FAILURES.key(scope);
@@ -229,13 +240,17 @@ public final class RetrySettings {
         return ConfigReader.invalid(key, reader.text(key).orElseThrow(), rule);
     }
 
-    /** An environment variable does not show where the channel's name ends, so it only gets a warning. */
+    /**
+     * Throws if a key names a consumer that the channel does not have. An environment variable only gets a warning,
+     * since it does not show where the channel's name ends.
+     */
     private void requireKnownConsumers(String channel, Collection<String> names, Collection<String> known) {
         for (Setting setting : OF_ONE_CONSUMER) {
             for (ConfigKey key : keys.unread(setting, facts.channels())) {
                 String scope = setting.nameIn(key.text()).orElse("");
                 String name = scope.substring(Math.min(scope.length(), channel.length() + 1));
-                // A known consumer follows the wrong separator, or an unknown one follows the right one.
+                // Two mistakes are caught: a known consumer after '.' instead of '@', and an unknown consumer after
+                // '@'.
                 if (scope.equals(known.contains(name) ? channel + '.' + name : scope(channel, name))) {
                     throw new OutboxConfigurationException("'" + key.text() + "' names no consumer of the channel '"
                             + channel

@@ -30,7 +30,7 @@ final class RouteChecks {
             if (type == null
                     || method.payload().isAnnotationPresent(ConsumedEvent.class)
                     || hierarchy.stream().anyMatch(each -> each.isAnnotationPresent(ConsumedEvent.class))) {
-                // Outbox.append can send these to any channel.
+                // Events without an @Outboxed class may come from Outbox.append, on any channel.
                 return;
             }
             Stream.concat(hierarchy.stream(), eventClasses.stream())

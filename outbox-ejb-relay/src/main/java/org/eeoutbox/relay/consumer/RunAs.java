@@ -17,8 +17,9 @@ record RunAs(Tenants tenants, RequestContexts requests, String tenant) implement
     }
 
     /**
-     * A batch's transaction must begin and commit as the tenant, so its steps share that request. Each step still gets new
-     * request-scoped beans, apart from those that {@code runAs} has used.
+     * Returns the scope for a batch's calls. They share one request context, since the batch's transaction must begin
+     * and commit as the tenant. Each call still gets new request-scoped beans, apart from those that {@code runAs} has
+     * used.
      */
     @Override
     public TenantScope steps(Runnable onLeft) {

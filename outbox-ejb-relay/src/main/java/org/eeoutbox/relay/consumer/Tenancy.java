@@ -35,12 +35,14 @@ public final class Tenancy {
                 .flatMap(stores -> stores.tenants().map(tenants -> new Tenancy(tenants, stores, requests)));
     }
 
-    /** The deployment's stores. */
     public Stores stores() {
         return stores;
     }
 
-    /** Finds a valid name for an event that carries none. A failure may be due to this event, so it makes no tenant unavailable. */
+    /**
+     * Asks {@link Tenants#derive} for the tenant of an event that names none, and validates the name. A failure may be
+     * due to this event, so it marks no tenant as unavailable.
+     */
     public String derive(EventMetadata event) {
         String tenant = ask(
                         () -> requireNonNull(tenants.derive(event)),
@@ -55,7 +57,7 @@ public final class Tenancy {
         return tenant;
     }
 
-    /** Whether the application says that a tenant has left. */
+    /** Whether the application has retired a tenant, whose events are then dropped. Throws if the name is invalid. */
     public boolean isRetired(String tenant) {
         requireValid(tenant, "Fix its producer, and discard the event.");
         return askCatalogue(tenant, "Tenants.isRetired has failed. See the cause.", () -> tenants.isRetired(tenant));
@@ -77,7 +79,7 @@ public final class Tenancy {
                 () -> stores.of(tenant));
     }
 
-    /** The scope of a tenant that was {@linkplain #admit admitted}. */
+    /** Returns the scope that runs work as a tenant, which must have passed {@link #admit}. */
     public TenantScope scope(String tenant) {
         return new RunAs(tenants, requests, tenant);
     }

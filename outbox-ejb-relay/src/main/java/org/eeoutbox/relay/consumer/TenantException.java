@@ -6,8 +6,8 @@ import org.eeoutbox.OutboxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event's tenant is missing, unknown or unavailable, or cannot be entered. Such an event is kept, whatever {@code on-failure}
- * says.
+ * Thrown when an event's tenant is missing, unknown or unavailable, or cannot be entered. Such an event is never
+ * skipped or nacked, whatever {@code on-failure} says.
  */
 public final class TenantException extends OutboxException {
 
@@ -18,7 +18,7 @@ public final class TenantException extends OutboxException {
 
     private final @Nullable Duration retryAfter;
 
-    /** The message has the cause and the fix. */
+    /** Creates a failure without a retry delay, whose message must state the cause and the fix. */
     public TenantException(String message, @Nullable Throwable cause) {
         this(message, cause, null);
     }
@@ -28,18 +28,24 @@ public final class TenantException extends OutboxException {
         this.retryAfter = retryAfter;
     }
 
-    /** For a tenant that has been unavailable for some time. A row counts no free retries, so its delay grows with that time. */
+    /**
+     * Creates the failure for an unavailable tenant. The retry delay grows with the outage's duration, since retries
+     * that use no attempt are not counted.
+     */
     public static TenantException unavailable(String message, @Nullable Throwable cause, Duration elapsed) {
         long delay = Math.max(MIN_DELAY.toMillis(), Math.min(MAX_DELAY.toMillis(), elapsed.toMillis() / 4));
         return new TenantException(message, cause, Duration.ofMillis(delay));
     }
 
-    /** Present if the tenant is unavailable, which is no fault of the event. */
+    /**
+     * Returns the delay before the next retry. Present only if the tenant is unavailable, which is no fault of the
+     * event.
+     */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable(retryAfter);
     }
 
-    /** A tenant's name for a message. It may come from any producer. */
+    /** Quotes and sanitises a tenant's name for a log or error message, since the name may come from any producer. */
     public static String quote(String tenant) {
         return "'" + ConsumerLog.printable(tenant) + "'";
     }

@@ -5,7 +5,7 @@ import org.eeoutbox.internal.tenant.TenantCall.Work;
 /** Runs the application's code, and whatever uses its persistence unit, as the tenant of one event. Thread-safe. */
 public interface TenantScope {
 
-    /** For an application without tenants. */
+    /** Runs work directly, for an application without tenants. */
     TenantScope NONE = new TenantScope() {
         @Override
         public <T, E extends Exception> T call(Work<T, E> work) throws E {
@@ -13,7 +13,7 @@ public interface TenantScope {
         }
     };
 
-    /** For an event that has no usable tenant: no work runs. */
+    /** Returns a scope that throws instead of running any work, for an event without a usable tenant. */
     static TenantScope refusing(TenantException problem) {
         return new TenantScope() {
             @Override
@@ -23,10 +23,13 @@ public interface TenantScope {
         };
     }
 
-    /** Returns only if the work has run on this thread, and has returned. Throws what that throws, or a {@link TenantException}. */
+    /**
+     * Runs work as the tenant, and returns only if the work has completed on this thread. Otherwise throws the work's
+     * exception, or a {@link TenantException}.
+     */
     <T, E extends Exception> T call(Work<T, E> work) throws E;
 
-    /** The same without a result. */
+    /** Runs work that has no result as the tenant, like {@link #call}. */
     default void run(Runnable work) {
         call(() -> {
             work.run();
@@ -35,7 +38,7 @@ public interface TenantScope {
     }
 
     /**
-     * The scope for the steps of a batch. Ask for it within {@link #call}, and use it only there.
+     * Returns the scope for the individual calls of a batch. It may be obtained and used only within {@link #call}.
      *
      * @param onLeft is run if a step has left the tenant, as an interceptor does that clears it after the call
      */

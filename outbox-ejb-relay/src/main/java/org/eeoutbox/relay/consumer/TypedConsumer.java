@@ -21,8 +21,9 @@ public final class TypedConsumer {
      * The calls that a consumer gets for an event.
      *
      * @param event unwrapped, if it was a structured CloudEvent or in Kafka Connect's envelope
-     * @param calls empty if the consumer does not take the event
-     * @param keyed how many of the first calls cannot succeed without storing the event's key in the inbox, as a fallback can
+     * @param calls empty if none of the consumer's methods accepts the event
+     * @param keyed the number of leading calls that always store the event's inbox key when they succeed, which a
+     *     method with a {@code @Fallback} does not
      */
     public record Selection(Envelope event, List<Call> calls, int keyed) {}
 
@@ -57,13 +58,13 @@ public final class TypedConsumer {
         return name;
     }
 
-    /** The names under which releases up to 5 have parked its events, if those differ from its own. */
+    /** Returns the other names under which releases up to 5 have parked this consumer's events. */
     public List<String> formerNames() {
         return ConsumerMethod.formerNames(
                 name, channel.methods().map(ConsumerBean::consumer).toList());
     }
 
-    /** Whether one of its methods has this name, as {@link #methodFor} returns it. */
+    /** Whether this consumer has a method with the given name, in the form that {@link #methodFor} returns. */
     public boolean hasMethod(String method) {
         return methods.stream().anyMatch(each -> each.traits().name().equals(method));
     }
@@ -72,14 +73,15 @@ public final class TypedConsumer {
         return policy;
     }
 
-    /** Whether it uses the inbox. */
+    /** Whether any of this consumer's methods is {@code @Idempotent}, and so uses the inbox. */
     public boolean isIdempotent() {
         return idempotent;
     }
 
     /**
-     * Whether every node may call it with the same events, as for a view in memory. The settings do not show whether each node has its own
-     * consumer group, so this includes any broker's consumer that has no inbox and never gives an event up.
+     * Whether every node may call this consumer with the same events, as for a view in memory. The settings do not show
+     * whether each node has its own consumer group, so this includes any broker's consumer with {@code
+     * on-failure=retry} and no inbox.
      */
     public boolean mayBeView() {
         boolean onlyRetries = channel.settings().onFailure() == ConsumerSettings.OnFailure.RETRY;
@@ -90,14 +92,14 @@ public final class TypedConsumer {
         return methods;
     }
 
-    /** The events that its methods take. */
+    /** Returns the event types, versions and classes that this consumer's methods accept. */
     public List<EventSelector.Choice> choices() {
         return methods.stream()
                 .flatMap(each -> each.selector().choices().stream())
                 .toList();
     }
 
-    /** The event types that its methods take; empty if one of them takes any. */
+    /** Returns the event types that this consumer accepts; empty if one of its methods accepts all types. */
     public Optional<Set<String>> types() {
         Set<String> types = new HashSet<>();
         for (EventSelector.Choice choice : choices()) {
@@ -110,7 +112,7 @@ public final class TypedConsumer {
         return Optional.of(types);
     }
 
-    /** The event types that it takes, as other nodes are told them. */
+    /** Describes this consumer's event types for other nodes, so that they can report the events that it misses. */
     public List<MissedEvents.Interest> interests(MissedEvents.Transport transport) {
         boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
         Set<String> classNames = new HashSet<>();
@@ -122,7 +124,10 @@ public final class TypedConsumer {
                 .toList();
     }
 
-    /** The first of its methods that takes an event. Throws if it selects by a type that the event lacks. */
+    /**
+     * Returns the name of this consumer's first method that accepts an event. Throws if a method selects by type and
+     * the event has none.
+     */
     public Optional<String> methodFor(EventMetadata event) {
         return methods.stream()
                 .filter(each -> each.selector().select(event).isPresent())
@@ -130,7 +135,11 @@ public final class TypedConsumer {
                 .findFirst();
     }
 
-    /** Prepares the calls of the methods that take an event. May block, for a schema registry. The limiter is for the log of unknown types. */
+    /**
+     * Prepares a call for each method that accepts an event. May block on a schema registry.
+     *
+     * @param limiter limits the log messages about unknown event types
+     */
     public Selection select(Envelope received, TenantScope tenant, Attempt attempt, LogLimiter limiter) {
         Envelope event = channel.open(withKnownId(unwrap(received), tenant));
         Envelope deserialized = null;
@@ -143,7 +152,8 @@ public final class TypedConsumer {
             }
             Envelope taken = event;
             if (!choice.javaType().equals(byte[].class)) {
-                // Before the call, whose timeout would blame the event for a slow registry.
+                // The payload is deserialized before the call, whose timeout would blame the event for a slow schema
+                // registry.
                 deserialized = deserialized == null ? channel.deserialize(event, tenant) : deserialized;
                 taken = deserialized;
             }
@@ -176,7 +186,10 @@ public final class TypedConsumer {
                 tenant -> method.call(context, choice, event, outcome, attempt, tenant));
     }
 
-    /** A plain producer of Avro or Protobuf sends no event type, which is not needed where there is only one class. */
+    /**
+     * Chooses the Java type as which a method gets an event. A plain Avro or Protobuf producer sends no event type,
+     * which is accepted if the consumer has only one generated class.
+     */
     private Optional<EventSelector.Choice> choose(ConsumerBean method, EventMetadata event) {
         List<EventSelector.Choice> choices = method.selector().choices();
         boolean onlyClass = methods.size() == 1
@@ -187,7 +200,9 @@ public final class TypedConsumer {
                 : method.selector().select(event);
     }
 
-    /** A structured CloudEvent has attributes of its own, which lack a derived tenant. */
+    /**
+     * Unwraps a structured-mode CloudEvent. A derived tenant is added again, since the envelope's attributes lack it.
+     */
     private Envelope unwrap(Envelope received) {
         Envelope event = inbox.unwrap(received);
         return context.tenancy()
@@ -196,7 +211,7 @@ public final class TypedConsumer {
                 .orElse(event);
     }
 
-    /** An event that the inbox has under its former id keeps that id, and so stays a duplicate. */
+    /** Returns the event with the id that release 5 gave it, if the inbox has that id, so that it stays a duplicate. */
     private Envelope withKnownId(Envelope event, TenantScope tenant) {
         return channel.foreign()
                 .withFormerId(event)
@@ -209,29 +224,35 @@ public final class TypedConsumer {
         return tenant.call(() -> inbox.hasProcessed(event, channel.name(), name));
     }
 
-    /** The highest sequence that its inbox has seen of an event's aggregate. */
+    /** Returns the highest sequence that this consumer's inbox has recorded for an event's aggregate. */
     public OptionalLong lastSequence(EventMetadata event, TenantScope tenant) {
         return tenant.call(() -> inbox.lastSequence(event, channel.name(), name));
     }
 
-    /** Whether its inbox makes an event wait for a missing predecessor. */
+    /** Whether this consumer has {@code order=reject}, so that an event waits for a missing predecessor. */
     public boolean rejectsGaps() {
         return idempotent && inbox.rejectsGaps(name);
     }
 
-    /** Tells the order check which event of an aggregate comes first. */
+    /** Makes the inbox wait for this event before its successors, even if the inbox does not know the aggregate yet. */
     public void expect(EventMetadata event, TenantScope tenant) {
         tenant.run(() -> inbox.expect(event, channel.name(), name));
     }
 
-    /** Moves the order check past an event that it does not take. Only if there is one does the event need a tenant. */
+    /**
+     * Advances the inbox's sequence past an event that this consumer does not accept. The event needs a tenant only if
+     * its order is checked.
+     */
     public void skip(EventMetadata event, TenantScope tenant) {
         if (idempotent && (context.tenancy().isEmpty() || inbox.checksOrder(event, name))) {
             tenant.run(() -> inbox.skip(event, channel.name(), name));
         }
     }
 
-    /** Moves the order check past an event that is given up, so that its successors are not rejected. */
+    /**
+     * Advances the inbox's sequence past a failed event that will not be retried, so that its successors are not
+     * rejected.
+     */
     public void drop(EventMetadata event, TenantScope tenant) {
         tenant.run(() -> inbox.drop(event, channel.name(), name));
     }
@@ -243,7 +264,10 @@ public final class TypedConsumer {
         }
     }
 
-    /** Begins its batch. That opens the persistence context, whose callbacks may use request-scoped beans. */
+    /**
+     * Prepares a batch's transaction for this consumer. Runs in a request context, since that opens the persistence
+     * context, whose callbacks may use request-scoped beans.
+     */
     public void begin(SharedTransaction batch, TenantScope tenant) {
         tenant.call(() -> context.requests().within(() -> {
             batch.begin(name, channel.settings().slowAfter());
@@ -251,7 +275,7 @@ public final class TypedConsumer {
         }));
     }
 
-    /** Why its calls cannot share a transaction, as far as its declaration shows. */
+    /** Returns why this consumer's annotations rule out batches; empty if they allow them. */
     public Optional<String> whyNoBatches() {
         for (ConsumerBean each : methods) {
             String method = each.traits().name();

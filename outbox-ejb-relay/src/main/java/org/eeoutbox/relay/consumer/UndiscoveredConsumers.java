@@ -27,8 +27,8 @@ import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds classes with an {@code @Incoming} method that are no beans by mistake. CDI shows no extension a class without a scope, so
- * this reads the class files of each jar or folder that has a consumer. Thread-safe.
+ * Finds classes that have an {@code @Incoming} method but by mistake are not beans. CDI does not report a class without
+ * a scope to extensions, so this reads the class files of each jar or folder that has a consumer. Thread-safe.
  */
 @NullMarked
 public final class UndiscoveredConsumers {
@@ -37,14 +37,17 @@ public final class UndiscoveredConsumers {
 
     private final Set<Class<?>> consumers = new HashSet<>();
 
-    /** Notes a method of an enabled bean. */
+    /** Records an enabled bean as a consumer if the given method has {@code @Incoming}. */
     public synchronized void add(Class<?> bean, Method method) {
         if (isIncoming(method) && !ApplicationLoader.isOfAnother(UndiscoveredConsumers.class, bean.getClassLoader())) {
             consumers.add(bean);
         }
     }
 
-    /** Once all beans are known: a warning for each such class. */
+    /**
+     * Returns a warning for each class that has an {@code @Incoming} method but is not a bean. To be called once all
+     * beans are known.
+     */
     public synchronized List<PendingLogMessage> notices() {
         Map<String, ArchiveClasses> archives = new TreeMap<>();
         consumers.stream()
@@ -61,7 +64,10 @@ public final class UndiscoveredConsumers {
                 .toList();
     }
 
-    /** Only a warning depends on this, so nothing that it cannot read fails the deployment. */
+    /**
+     * Loads an archive's classes that have an {@code @Incoming} method. Read errors are ignored, since only a warning
+     * depends on the result.
+     */
     private static List<Class<?>> candidates(ArchiveClasses archive) {
         List<Class<?>> found = new ArrayList<>();
         try {
@@ -77,7 +83,7 @@ public final class UndiscoveredConsumers {
     private static Optional<Class<?>> consumerClass(String name, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(name, false, loader);
-            // Resolves the constructors' types here, where a missing one is caught.
+            // getDeclaredConstructors() resolves the parameter types here, where a missing class is caught.
             return !Modifier.isAbstract(type.getModifiers())
                             && type.getDeclaredConstructors().length > 0
                             && Stream.of(type.getDeclaredMethods()).anyMatch(UndiscoveredConsumers::isIncoming)
@@ -88,7 +94,9 @@ public final class UndiscoveredConsumers {
         }
     }
 
-    /** Empty if the application seems to have disabled the class on purpose. */
+    /**
+     * Returns why a class is not a bean, with the fix. Empty if the application seems to have disabled it on purpose.
+     */
     private static Optional<String> mistake(Class<?> type) {
         if (type.isAnnotationPresent(Vetoed.class)
                 || type.getPackage().isAnnotationPresent(Vetoed.class)

@@ -51,8 +51,8 @@ record UnlabelledCloudEvent(JsonObject envelope) {
     }
 
     /**
-     * Whether a class with these JSON properties stands for the envelope. An id alone is taken for that of an entity. An event without
-     * data may have its fields beside the attributes.
+     * Whether a class with these JSON properties maps the whole CloudEvents envelope instead of its data. A lone {@code
+     * id} is assumed to be an entity's. An event without data may have its fields beside the attributes.
      */
     boolean isTakenWholeBy(List<String> properties) {
         boolean hasData = envelope.containsKey("data") || envelope.containsKey("data_base64");
@@ -62,8 +62,8 @@ record UnlabelledCloudEvent(JsonObject envelope) {
     }
 
     /**
-     * Whether a class stands for the envelope although this event lacks some of its properties, as it may lack any optional
-     * attribute. The data decides: a class that finds its fields there gets them.
+     * Whether a class maps the envelope although this event lacks some of its properties, which may be optional
+     * attributes. A class whose fields occur in the event's data gets the data instead.
      *
      * @param ignored gives the names in a JSON object that the class does not read
      */
@@ -72,8 +72,8 @@ record UnlabelledCloudEvent(JsonObject envelope) {
             return false;
         }
         boolean onlyAttributes = STANDARD_ATTRIBUTES.containsAll(properties);
-        // Entities often have an id, a type or a subject. With a source and nothing else, the class is hardly an
-        // entity.
+        // Entities often have an id, a type or a subject. A class with only CloudEvents attributes, including a source,
+        // is hardly an entity.
         boolean describesEnvelope = onlyAttributes && properties.contains("source");
         byte[] data = data();
         if (data == null) {
@@ -92,7 +92,10 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         return properties.stream().anyMatch(name -> !name.equals("id") && envelope.containsKey(name));
     }
 
-    /** Null for a tombstone. The converter writes the data as JsonConverter writes a value. */
+    /**
+     * Returns the event's data, or null for a tombstone. Debezium wraps the data as Kafka Connect's JsonConverter does,
+     * so it is unwrapped.
+     */
     byte @Nullable [] data() {
         if (envelope.get("data_base64") instanceof JsonString base64) {
             return Base64.getDecoder().decode(base64.getString());

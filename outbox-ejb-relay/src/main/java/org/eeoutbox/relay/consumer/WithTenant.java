@@ -20,7 +20,10 @@ public final class WithTenant implements BrokerRecord {
         this.tenant = tenant;
     }
 
-    /** The same event, still recognisable as a local one or as a broker's record. */
+    /**
+     * Returns an event with the given tenant as an attribute. The result keeps the event's broker details, and a {@link
+     * RelayedEvent} remains one.
+     */
     public static Envelope of(Envelope event, String tenant) {
         return event.metadata().tenant().filter(tenant::equals).isPresent()
                 ? event
