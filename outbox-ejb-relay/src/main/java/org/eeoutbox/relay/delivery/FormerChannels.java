@@ -14,15 +14,21 @@ import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 
-/** The channels in which a node's consumers have parked under their former names. Filled at the start, and then thread-safe. */
+/**
+ * The parking channels that a node's consumers had under their former names. Filled at startup, and thread-safe
+ * afterwards.
+ */
 final class FormerChannels {
 
     private record Heir(Recipient consumer, FormerQueue queue) {}
 
-    /** One class had one name, and its methods may have inherited several. */
+    /**
+     * The consumers that take over each former parking channel. There may be several, since the methods of one class
+     * may now inherit different names.
+     */
     private final Map<String, List<Heir>> heirs = new HashMap<>();
 
-    /** Adds those of one channel's consumers, and returns who gets their rows. */
+    /** Registers the former parking channels of one channel's consumers, and returns the consumers for each. */
     Map<String, LocalDestination.Consumers> add(ChannelDeliveries events, DeliveryEngine.Defaults defaults) {
         Map<String, List<Heir>> added = new HashMap<>();
         for (Recipient consumer : events.recipients()) {
@@ -63,7 +69,7 @@ final class FormerChannels {
         return Set.copyOf(heirs.keySet());
     }
 
-    /** Finds out which of the names other deployments have. May block. */
+    /** Checks which of the former consumer names other deployments still use. May block. */
     void refresh(StoreHandle defaultStore) {
         heirs.values().forEach(all -> all.forEach(each -> each.queue().refresh(defaultStore)));
     }

@@ -25,12 +25,12 @@ import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
 
 /**
- * The relay's destinations that lead to this node's consumers, in every store: the local channels, and each consumer's own for its parked
- * events. Thread-safe once the channels have been added.
+ * The relay's destinations that lead to this node's consumers, in every store: the local channels and the parking
+ * channels. Thread-safe once the channels have been added.
  */
 final class LocalChannels {
 
-    /** The local and parked channels of a listed store. */
+    /** The destinations for the local channels and parking channels of one tenant store. */
     private record Listed(Store store, Map<String, LocalDestination> destinations) {
         void close() {
             destinations.values().forEach(LocalDestination::close);
@@ -40,7 +40,7 @@ final class LocalChannels {
     private final Routes routes;
     private final DeliveryEngine.Defaults defaults;
 
-    /** Those of the default store. */
+    /** The default store's destinations, by channel. */
     private final Map<String, LocalDestination> destinations = new HashMap<>();
 
     private final Map<String, Listed> listed = new ConcurrentHashMap<>();
@@ -75,8 +75,8 @@ final class LocalChannels {
                         name, new LocalDestination(name, scheduler, gate, consumers, routes.defaultStore())));
         for (Recipient consumer : events.recipients()) {
             String own = Parking.channel(channel, consumer.name());
-            // Without parking, it can still be asked to reprocess an event of the history, unless its channel's name is
-            // taken.
+            // A consumer that does not park still needs a parking channel for requests to reprocess, unless an ordinary
+            // channel has that name.
             if (events.channel().settings().parks()
                     || (defaults.relayed().contains(channel)
                             && !defaults.relayed().contains(own))) {
@@ -96,7 +96,7 @@ final class LocalChannels {
         }
     }
 
-    /** Wakes the relay for a new copy. A listed store may have no relay yet. */
+    /** Wakes a store's relay after an event has been parked. Does nothing for a tenant store that has no relay yet. */
     void parked(String store, ShardId shard) {
         Optional<Map<String, LocalDestination>> ofStore = store.equals(Tenants.DEFAULT_STORE)
                 ? Optional.of(destinations)

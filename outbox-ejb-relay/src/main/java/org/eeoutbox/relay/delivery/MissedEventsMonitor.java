@@ -27,8 +27,9 @@ import org.eeoutbox.relay.engine.RelayListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in memory when this node has last delivered each type on its channels, and has that compared with the consumers of newer
- * nodes. Logs what consumers of those channels have missed, on any node. Thread-safe.
+ * Detects events that new consumers miss during a rolling deployment. Remembers when this node last delivered each
+ * event type, and compares that with the consumers of newer nodes. Logs the events that were missed on this node's
+ * channels, whichever node delivered them. Thread-safe.
  */
 final class MissedEventsMonitor implements RelayListener, CallObserver {
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
@@ -40,10 +41,13 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     private static final Duration RENEWAL = Duration.ofMinutes(10);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-    /** A gap is logged again before it outgrows the time range of the logged command. */
+    /**
+     * How much a period of missed events may grow before it is logged again, so that the logged catch-up command always
+     * covers it.
+     */
     private static final Duration GROWTH = Duration.ofMinutes(5);
 
-    /** {@code Outbox.append} accepts any type. */
+    /** The maximum number of event types to track, since {@code Outbox.append} accepts any type. */
     private static final int MAX_TYPES = 10_000;
 
     private final Supplier<MissedEvents> table;
@@ -59,7 +63,7 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    // Guarded by the lock.
+    // The following fields are guarded by the lock.
     private final Map<List<Object>, Instant> loggedUntil = new HashMap<>();
     private @Nullable Instant started;
     private long announcedAt;
@@ -105,13 +109,15 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
         }
     }
 
-    /** A replay that comes too early is missed again. */
+    /** Counts a replayed event as a delivery, since a new consumer misses it again if an old node delivers it. */
     @Override
     public void replayed(OutboxEvent event, long nanos) {
         acked(event, nanos);
     }
 
-    /** Blocks while the database does. */
+    /**
+     * Checks for missed events if the interval has passed and no other thread is checking. May block on the database.
+     */
     void checkIfDue() {
         if (lock.tryLock()) {
             try {
@@ -125,7 +131,10 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
         }
     }
 
-    /** Records the last deliveries and the stop. A database that hangs must not hold that up, and a stopping server may supply no thread. */
+    /**
+     * Records this node's last deliveries and its shutdown. Waits only briefly, so that an unresponsive database cannot
+     * delay the stop. Starts its own thread, since a stopping server may supply none.
+     */
     void finish() {
         stopped = true;
         if (!working) {

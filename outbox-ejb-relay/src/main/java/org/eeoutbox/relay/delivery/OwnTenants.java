@@ -25,9 +25,9 @@ import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a listed store publish only the events of its own tenants. A copy of a database has the original's events, which would
- * otherwise reach brokers and run as the original's tenant, even after the original has cancelled them. The default store
- * needs no such check, since it holds events of any tenant by design. Thread-safe.
+ * Lets a tenant store publish only the events of its own tenants. A copy of a database has the original's events, which
+ * would otherwise reach brokers and run as the original's tenant, even after the original has cancelled them. The
+ * default store needs no such check, since it has events of any tenant by design. Thread-safe.
  */
 public final class OwnTenants {
 
@@ -37,7 +37,7 @@ public final class OwnTenants {
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final int MAX_TENANTS = 100_000;
 
-    /** What the application has said about a tenant, and when. */
+    /** The cached result of asking the application whether a tenant belongs to this store. */
     private record Answer(Optional<String> whyNotHere, boolean retired, long at) {}
 
     private final Destinations destinations;
@@ -60,7 +60,7 @@ public final class OwnTenants {
         this.requests = new RequestContexts(beans);
     }
 
-    /** Adds the check to a store's destinations. Does not block. */
+    /** Restricts a store's destinations to the events of its own tenants. Does not block. */
     public static Destinations only(
             Destinations destinations, Store store, Instance<Object> beans, EventNames names, LongSupplier nanoClock) {
         return store.name().equals(Tenants.DEFAULT_STORE)
@@ -86,7 +86,10 @@ public final class OwnTenants {
                                 Log.oneLine(reason))));
     }
 
-    /** A retired tenant needs no store. Its events for consumers go on to their delivery, which drops them. */
+    /**
+     * Whether an event belongs to a retired tenant and goes to local consumers. Their delivery drops it, so its store
+     * does not matter.
+     */
     private boolean isDropped(OutboxEvent event, Answer answer) {
         return answer.retired() && destinations.byChannel().apply(event.channel()) instanceof LocalDestination;
     }
@@ -99,14 +102,17 @@ public final class OwnTenants {
         if (answers.size() >= MAX_TENANTS) {
             answers.clear();
         }
-        // Its delivery reports an invalid name, which the application's bean must not be given.
+        // An invalid tenant name must not reach the application's bean. The event's delivery reports it.
         Optional<String> whyNotHere = TenantNames.whyInvalid(tenant).isPresent() ? Optional.empty() : ask(tenant, last);
         Answer answer = new Answer(whyNotHere, whyNotHere.isPresent() && isRetired(tenant), clock.getAsLong());
         answers.put(tenant, answer);
         return answer;
     }
 
-    /** While the application cannot answer, its last answer stays in force. */
+    /**
+     * Returns why a tenant does not belong to this store; empty if it does. If {@code Tenants.storeOf} fails, the
+     * previous result is used.
+     */
     private Optional<String> ask(String tenant, @Nullable Answer last) {
         String here = "It is in the store '" + store.name() + "', but ";
         try {
@@ -127,7 +133,7 @@ public final class OwnTenants {
         try {
             return requests.within(() -> stores.tenants().orElseThrow().isRetired(tenant));
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
-            return false; // Its events stay, and are reported.
+            return false; // The tenant's events stay, and are reported.
         }
     }
 

@@ -34,10 +34,16 @@ public final class Pauses {
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
     private static final Duration RENEWAL = Duration.ofMinutes(10);
 
-    /** A server's pool logs each connection that it cannot open. */
+    /**
+     * The delay before a failed report of this node's consumers is retried. It is long because a server's pool logs
+     * each connection that it cannot open.
+     */
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
 
-    /** While it delivers a channel in spite of another deployment's pause, its reports are the operators' evidence of that. */
+    /**
+     * How often this node reports its consumers while a similar consumer of another deployment is paused. The reports
+     * show operators that this node keeps delivering.
+     */
     private static final Duration BESIDE_FOREIGN_PAUSE = Duration.ofSeconds(5);
 
     private final List<ChannelDeliveries> channels;
@@ -52,7 +58,11 @@ public final class Pauses {
     private boolean reported;
     private long reportedAt;
 
-    /** {@code beforeWaiting} gets the channels that a pause is about to stop as a whole, and may block for a moment. */
+    /**
+     * Connects the given channels' consumers to the pauses in a store.
+     *
+     * @param beforeWaiting gets the channels that a pause is about to stop entirely, and may block for a moment
+     */
     Pauses(List<ChannelDeliveries> channels, StoreHandle store, Consumer<Set<String>> beforeWaiting) {
         this.channels = channels;
         this.store = store;
@@ -88,7 +98,13 @@ public final class Pauses {
         };
     }
 
-    /** To be called at each heartbeat, and returns whether the store has answered. Blocks while the database does. The time is in monotonic nanoseconds. */
+    /**
+     * Reads the pauses and reports this node's consumers, when due. To be called at each heartbeat. May block on the
+     * database.
+     *
+     * @param now the monotonic time in nanoseconds
+     * @return whether the pauses could be read
+     */
     public boolean refresh(long now) {
         boolean read = reader.refresh(now);
         if (read && reporting.tryLock()) {
@@ -140,7 +156,7 @@ public final class Pauses {
         }
     }
 
-    /** This node's consumers that may have replaced a paused one: those of its channel, and those of its name. */
+    /** Returns this node's consumers that may have replaced a paused one, because they have its channel or its name. */
     private List<Subscription> lookalikes(String paused) {
         return consumers.keySet().stream()
                 .filter(own -> ParkingChannel.holds(paused, Optional.of(own.channel()), Optional.empty())
@@ -178,7 +194,7 @@ public final class Pauses {
                 .collect(toUnmodifiableSet());
     }
 
-    /** The incoming channels on which all consumers wait, by the names that their connectors know. */
+    /** Returns the incoming channels that a pause has stopped entirely, by the names that their connectors use. */
     public Set<String> waitingChannels() {
         return channels.stream()
                 .filter(ChannelDeliveries::isPaused)

@@ -17,7 +17,10 @@ final class StoppedConsumers {
 
     private final Set<Recipient> logged = ConcurrentHashMap.newKeySet();
 
-    /** The cause and the remedy, if any of these consumers is stopped. A paused one is not expected to make calls. */
+    /**
+     * Describes which of these consumers are stopped by calls that do not return, with the fix. Ignores paused
+     * consumers, which are not expected to make calls.
+     */
     static Optional<String> describe(List<Recipient> consumers) {
         StringBuilder causes = new StringBuilder();
         for (Recipient consumer : consumers) {

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 
 /**
- * The messages of one incoming channel. The extension vetoes the class as it stands and adds one bean per channel, with
- * an injected field. It has a scope because Payara puts a class without one out of the application's reach.
+ * A bean into which Reactive Messaging injects the stream of one incoming channel. The extension vetoes the discovered
+ * class, and adds one bean per channel. The class has a scope because Payara otherwise makes it invisible to the
+ * application.
  */
 @ApplicationScoped
 public class StreamHolder {
@@ -17,7 +18,7 @@ public class StreamHolder {
     @Nullable
     Publisher<Message<Object>> stream;
 
-    /** What Reactive Messaging has injected. */
+    /** Returns the stream of messages that Reactive Messaging has injected. */
     public Publisher<Message<Object>> stream() {
         return requireNonNull(stream);
     }

@@ -32,8 +32,8 @@ import org.eeoutbox.relay.engine.RedactedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a channel's batches through those of its consumers that can share a transaction, each in a transaction of its own. No
- * failure here counts as an attempt: whatever is left undone is then delivered singly, under the rules. Thread-safe.
+ * Delivers a channel's events in batches, with one transaction for each consumer that supports batches. A failure in a
+ * batch uses no attempt: the unfinished events are then delivered singly, under the usual retry rules. Thread-safe.
  */
 public final class BatchDelivery implements Batcher {
 
@@ -54,7 +54,10 @@ public final class BatchDelivery implements Batcher {
         consumers.forEach(each -> each.consumer().whyNoBatches().ifPresent(reason -> exclude(each, reason)));
     }
 
-    /** Logs the consumers whose declaration rules batches out. */
+    /**
+     * Creates a channel's batcher, which forms no batches if {@code batch-size} is 1. Logs the consumers whose
+     * annotations rule batches out.
+     */
     public static Batcher of(ChannelDeliveries channel, ConsumerSupport support) {
         return channel.channel().settings().batchSize() > 1 ? new BatchDelivery(channel, support) : NONE;
     }
@@ -87,7 +90,7 @@ public final class BatchDelivery implements Batcher {
     }
 
     /**
-     * Returns whether every transaction has committed.
+     * Delivers a batch to each consumer in turn, and returns whether every transaction has committed.
      *
      * @param shares each aggregate's jobs, in order
      * @param current is given each transaction when it has begun, and null when it has ended
@@ -116,7 +119,7 @@ public final class BatchDelivery implements Batcher {
         boolean complete = true;
         for (Recipient consumer : consumers) {
             if (channel.classifier().crashes().isSuspectRunning()) {
-                continue; // Its events wait as single calls, without a thread.
+                continue; // The events wait singly, which needs no thread.
             }
             if (consumer.isPausedOrDiverted(tenant) || channel.isPaused()) {
                 continue;
@@ -134,7 +137,10 @@ public final class BatchDelivery implements Batcher {
         return complete;
     }
 
-    /** Empty also for a tenant whose store has only now become known, since the scheduler may be holding that store back. */
+    /**
+     * Checks the tenant of a batch's first event, and returns its route. Empty if the tenant is not active, or if its
+     * store has only now become known, since the scheduler may be holding that store's events back.
+     */
     private Optional<Route> admit(Delivery first) {
         Routes routes = channel.routes();
         boolean storeWasUnknown = first.store() == null;
@@ -147,7 +153,10 @@ public final class BatchDelivery implements Batcher {
         return row == null ? null : row.store();
     }
 
-    /** The events of one local aggregate may have derived different tenants. */
+    /**
+     * Returns an aggregate's leading events that belong to the batch's tenant. {@code Tenants.derive} may give the
+     * events of one local aggregate different tenants.
+     */
     private static List<BatchMember> ofTenant(List<BatchableTask.Share> lane, Route tenant) {
         List<BatchMember> members = new ArrayList<>();
         for (BatchableTask.Share share : lane) {
@@ -191,11 +200,14 @@ public final class BatchDelivery implements Batcher {
                     || (parking.isClear(event.route(), row == null ? ofBatch : row.queues())
                             && !parking.followsScheduled(event.route()));
         } catch (RuntimeException e) {
-            return false; // Its single delivery asks again.
+            return false; // Single delivery repeats the check.
         }
     }
 
-    /** Names only the classes of a failure. An event that is at fault fails again alone, and is then logged in full. */
+    /**
+     * Logs why a batch did not commit, and disables batches for a while or for the consumer where needed. Only
+     * exception classes are logged, since a faulty event fails again singly and is then logged in full.
+     */
     private void report(Recipient recipient, ConsumerBatch batch) {
         String consumer = recipient.name();
         Throwable cause = batch.failure().orElse(null);

@@ -14,12 +14,13 @@ import org.eeoutbox.relay.delivery.route.Route;
 record BatchMember(Delivery delivery, Route route, BooleanSupplier revoked) {
 
     /**
-     * Whether the event is still this node's to deliver. Ask just before its call.
+     * Whether this node may still deliver the event. To be checked just before its call.
      *
-     * <p>Once a row's claim has ended, the check takes a second connection. Only a batch that began during the claim may wait for
-     * one, because the claim has freed one for it. Otherwise batches that all hold one and want another could exhaust the pool.
+     * <p>Once a row's claim has ended, the check needs a second connection. Only a batch that began during the claim
+     * may wait for it, because the claim has since freed a connection. Otherwise, batches that each hold one connection
+     * and wait for another could exhaust the pool.
      *
-     * @param first whether no call of the batch has come before
+     * @param first whether this is the batch's first call
      */
     boolean mayBeCalled(SharedTransaction transaction, boolean first) {
         LocalRow row = delivery.row();

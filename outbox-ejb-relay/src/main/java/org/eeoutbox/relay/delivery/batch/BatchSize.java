@@ -11,10 +11,13 @@ final class BatchSize {
 
     private static final int SHARE_OF_SLOW = 10;
 
-    /** The mean follows about so many of the latest events. */
+    /** The approximate number of recent events that the moving average of call durations covers. */
     private static final double MEMORY = 16;
 
-    /** A call counts as at most so many batches' time, or a rare hang would keep batches off for long. */
+    /**
+     * Caps a call's duration in the average, as a multiple of a batch's target duration. One rare hang would otherwise
+     * disable batches for a long time.
+     */
     private static final double OUTLIER = 4;
 
     private static final Duration PAUSE = Duration.ofMinutes(1);
@@ -38,7 +41,10 @@ final class BatchSize {
         return most == 1 || clock.getAsLong() - pausedUntil < 0 ? 1 : limit;
     }
 
-    /** A batch or a single delivery has taken so long. */
+    /**
+     * Adjusts the batch size after a batch or a single delivery has processed {@code events} events in {@code nanos}
+     * nanoseconds.
+     */
     synchronized void observe(int events, long nanos) {
         if (most > 1 && events > 0) {
             double each = Math.min((double) nanos / events, OUTLIER * targetNanos);
@@ -47,7 +53,7 @@ final class BatchSize {
         }
     }
 
-    /** No batches for a minute. */
+    /** Disables batches for a minute. */
     void pause() {
         pausedUntil = clock.getAsLong() + PAUSE.toNanos();
     }

@@ -6,18 +6,21 @@ import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 
-/** The task of a job whose events a batch can take over. */
+/** A scheduler task whose events can be delivered as part of a batch. */
 public interface BatchableTask extends DeliveryJob.Task {
 
     /**
-     * A job's part of a batch.
+     * The events that one job contributes to a batch.
      *
-     * @param events the job's own comes first
+     * @param events the job's own event, followed by any successors
      * @param revoked whether their partition has gone to another node
      * @param leave runs when the batch has ended, and after the job has finished if the batch has finished it
      */
     record Share(DeliveryJob.Task task, List<Delivery> events, BooleanSupplier revoked, Runnable leave) {}
 
-    /** Hands over so many events, at most once and before the first run. Empty if the job has to run singly after all. */
+    /**
+     * Hands up to {@code events} events over to a batch. Called at most once, before the job's first run. Empty if the
+     * job has to run singly after all.
+     */
     Optional<Share> join(int events);
 }

@@ -43,14 +43,14 @@ final class ConsumerBatch {
         this.supervision = supervision;
     }
 
-    /** Adds an event, unless it has to be delivered singly. */
+    /** Adds an event to the batch. Returns false if the event has to be delivered singly. */
     boolean add(BatchMember member) {
         try {
             Attempt attempt = member.delivery().progressOf(consumer.name()).next(Optional.empty(), /* free= */ false);
             Selection selection = recipient.select(member.route().event(), tenant, attempt);
             return selection.calls().size() <= 1 && events.add(new Selected(member, selection));
         } catch (RuntimeException unreadable) {
-            return false; // Its single delivery fails with the cause.
+            return false; // Single delivery reports the failure.
         }
     }
 
@@ -99,7 +99,7 @@ final class ConsumerBatch {
         return true;
     }
 
-    /** Returns whether the transaction may commit. */
+    /** Calls the consumer for each event of the batch, and returns whether the transaction may commit. */
     private boolean callAll(SharedTransaction transaction, TenantScope steps, ConsumerTurn turn) {
         consumer.begin(transaction, steps);
         Call last = null;
@@ -135,7 +135,8 @@ final class ConsumerBatch {
         if (transaction.difference().isPresent()) {
             return false;
         }
-        // The application's code runs during the commit too, so that is watched as a repetition of the last call.
+        // The application's code runs during the commit too, so the commit is supervised as if it repeated the last
+        // call.
         watchingCommit = last != null && begin(last, turn);
         cancelled = last != null && !watchingCommit;
         return !cancelled;
@@ -145,7 +146,9 @@ final class ConsumerBatch {
         return supervision.begin(call, turn) == CallSupervision.Admission.GRANTED;
     }
 
-    /** Whether an event was taken from the batch, or the batch from its thread. Its other consumers then get no turn. */
+    /**
+     * Whether the batch was refused, cancelled or abandoned. The channel's other consumers then do not get this batch.
+     */
     boolean isWithdrawn() {
         return cancelled;
     }
@@ -155,7 +158,7 @@ final class ConsumerBatch {
         return shared.flatMap(SharedTransaction::difference);
     }
 
-    /** What has rolled the batch back. It may quote a payload. */
+    /** Returns the failure that has rolled the batch back. Its message may quote a payload. */
     Optional<Throwable> failure() {
         return failure;
     }

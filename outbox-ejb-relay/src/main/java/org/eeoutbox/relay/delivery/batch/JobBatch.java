@@ -22,7 +22,7 @@ final class JobBatch implements Batcher.Batch {
     private final BatchDelivery delivery;
     private final List<List<Batcher.Part>> lanes;
 
-    /** The transaction of the consumer whose turn it is. */
+    /** The transaction of the consumer that is processing the batch; null between consumers. */
     private final AtomicReference<@Nullable SharedTransaction> transaction = new AtomicReference<>();
 
     /** How many jobs of each lane are finished; empty if none is. */
@@ -68,7 +68,10 @@ final class JobBatch implements Batcher.Batch {
         return joined;
     }
 
-    /** A job with no consumer left makes no call when it runs, and only says how it is acked. */
+    /**
+     * Finishes a lane's leading jobs whose event has reached all consumers, and returns their number. Running such a
+     * job calls no consumer, and only returns the action that acks it.
+     */
     private static int finish(List<BatchableTask.Share> lane, CallSupervision supervision, List<Runnable> actions) {
         int count = 0;
         for (BatchableTask.Share each : lane) {

@@ -1,4 +1,7 @@
-/** A shortcut for several events in one transaction. It either finishes them or leaves them untouched. */
+/**
+ * Delivers several events to a consumer in one transaction. A batch either completes its events or leaves them to
+ * single delivery.
+ */
 @NullMarked
 package org.eeoutbox.relay.delivery.batch;
 

@@ -17,10 +17,16 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.FailureText;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks what holds back a broker's channel: a connector that has stopped, a failing event or a hanging call. Thread-safe. */
+/**
+ * Tracks why a broker's channel makes no progress: a connector that has stopped, a failing event or a call that does
+ * not return. Thread-safe.
+ */
 public final class ChannelStalls {
 
-    /** From here on, the metrics also count a slow call as failing. */
+    /**
+     * The duration after which a running call is reported as stalling its channel. The metrics count the call as
+     * failing from then on too.
+     */
     private static final Duration HANGING = Duration.ofMinutes(1);
 
     private record Retry(String eventId, String error, int failures, long since, boolean requested) {}
@@ -31,19 +37,23 @@ public final class ChannelStalls {
     private final Map<Object, Retry> retries = new ConcurrentHashMap<>();
     private volatile @Nullable Long endedAt;
 
-    /** While the whole channel is paused, its messages wait for an operator, and none counts as failing. */
+    /**
+     * Creates the tracker for one channel.
+     *
+     * @param paused whether the whole channel is paused, in which case no message counts as failing
+     */
     ChannelStalls(ConsumerSettings settings, LongSupplier nanoClock, BooleanSupplier paused) {
         this.paused = paused;
         this.settings = settings;
         this.clock = nanoClock;
     }
 
-    /** A message has failed, and is retried in place. */
+    /** Records that a message has failed, and stays unacked while it is retried. */
     void retrying(Object message, String eventId, Throwable cause) {
         add(message, new Retry(eventId, FailureText.classes(cause), 1, clock.getAsLong(), false));
     }
 
-    /** The same, or its consumer has asked for a wait. */
+    /** Records that a message will be retried, because a consumer has failed or has requested a wait. */
     void retrying(Object message, String eventId, String consumer, Failure failure) {
         if (failure.kind() == Kind.WAIT) {
             String request = consumer + " has asked for a wait of " + failure.delay();
@@ -77,19 +87,22 @@ public final class ChannelStalls {
         return paused.getAsBoolean() ? Stream.empty() : retries.values().stream();
     }
 
-    /** A message no longer waits on this node. */
+    /** Forgets a message's failures, because this node no longer retries it. */
     void clear(Object message) {
         retries.remove(message);
     }
 
-    /** The connector delivers nothing more. */
+    /** Records that the connector has stopped delivering messages. */
     void ended() {
         if (endedAt == null) {
             endedAt = clock.getAsLong();
         }
     }
 
-    /** The most serious stall, given this node's slow calls. An event that succeeds within {@code slow-after} is not one. */
+    /**
+     * Returns the most serious reason why the channel makes no progress, given this node's slow calls. A failing event
+     * counts only after {@code slow-after}.
+     */
     public Optional<StalledConsumer> find(List<SlowCall> slowCalls) {
         Long ended = endedAt;
         if (ended != null) {

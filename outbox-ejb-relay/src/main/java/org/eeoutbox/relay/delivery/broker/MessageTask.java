@@ -25,10 +25,16 @@ import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
 import org.eeoutbox.relay.delivery.schedule.DeliveryJob;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the actions for one message of a connector, until it is acked, nacked or dropped. Its runs follow each other. */
+/**
+ * Delivers and retries one message of a connector, until it is acked, nacked or dropped. The scheduler runs the task
+ * again for each retry, one run after another.
+ */
 final class MessageTask implements BatchableTask, StoreGate.Task {
 
-    /** After a stop nothing is retried. The job only has to stay in its lane, so that its successors wait too. */
+    /**
+     * Keeps a job in its lane after a stop. The message is not retried any more, but its aggregate's later messages
+     * must still wait for it.
+     */
     private static final DeliveryJob.Next STAY =
             DeliveryJob.Next.retryAfter(Duration.ofSeconds(30).toNanos());
 
@@ -43,7 +49,11 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
     private final Object lane;
     private final AckWindow.Slot slot;
 
-    /** Takes the message's place in the window. The event is null if the message cannot be read. */
+    /**
+     * Creates the task, and adds its message to the {@link AckWindow}.
+     *
+     * @param event null if the message cannot be read
+     */
     MessageTask(
             ChannelSubscriber subscriber,
             Message<?> message,
@@ -69,7 +79,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         return assignment.equals(partition);
     }
 
-    /** A revoked message is only dropped, and need not wait for its store. */
+    /**
+     * Returns the tenant and store that the message depends on. A message of a revoked partition has none, since it is
+     * only dropped and need not wait for its store.
+     */
     @Override
     public StoreAffinity affinity() {
         return assignment.isRevoked() ? StoreAffinity.NONE : delivery;
@@ -96,7 +109,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         delivery.timedOut(call, cause);
     }
 
-    /** A revocation waits for the run, and for the ack or nack that follows it. */
+    /**
+     * Makes one attempt to deliver the message. A revocation of its partition waits for this attempt, and for the ack
+     * or nack that follows.
+     */
     @Override
     public DeliveryJob.Next run(CallSupervision supervision) {
         if (!assignment.begin()) {
@@ -122,7 +138,9 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         }
     }
 
-    /** The message stays unacked while it is retried. */
+    /**
+     * Schedules a retry of the message, which stays unacked meanwhile, or skips or nacks it if the retries have ended.
+     */
     private DeliveryJob.Next retryOrGiveUp(NextAction action) {
         Failure failure = action.failure().orElse(null);
         if (failure != null) {
@@ -146,7 +164,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         return DeliveryJob.Next.retryAfter(action.delay().toNanos());
     }
 
-    /** A message is postponed for a paused consumer only if it cannot be parked. A stop would wait for it in vain. */
+    /**
+     * Logs a message that waits for a paused consumer, which happens only if it cannot be parked. Also marks it as
+     * failing, so that a stop does not wait for it in vain.
+     */
     private void reportUnparked() {
         for (String consumer : subscriber.pausedConsumers()) {
             if (delivery.progressOf(consumer)
@@ -171,7 +192,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         return event == null ? NO_ID : subscriber.log().settings().nameOf(event);
     }
 
-    /** Reports the first failure of the latest run, or else a wait that still lasts. */
+    /**
+     * Reports to {@link ChannelStalls} the first failure of the latest attempt, or else a consumer's requested wait
+     * that still lasts.
+     */
     private void reportStall() {
         Stream<ConsumerProgress> waiting = delivery.all()
                 .filter(each -> each.action()
@@ -189,7 +213,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         }
     }
 
-    /** Sends no response. The connector delivers the message again, here or elsewhere. */
+    /** Finishes the job without an ack or nack. The connector delivers the message again, to this node or another. */
     private DeliveryJob.Next drop() {
         return DeliveryJob.Next.finish(() -> {
             subscriber.stalls().clear(this);
@@ -197,13 +221,19 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         });
     }
 
-    /** If the inbox cannot be told, this throws, and the scheduler runs the job again. */
+    /**
+     * Records in the inbox that the event is skipped, and acks it. If the inbox fails, this throws, and the scheduler
+     * runs the job again.
+     */
     private DeliveryJob.Next skip() {
         delivery.skip();
         return ack();
     }
 
-    /** Does not wait for the ack, which Open Liberty may complete only with a later offset commit. */
+    /**
+     * Acks the message in its partition's order. Does not wait for the ack, which Open Liberty may complete only with a
+     * later offset commit.
+     */
     private DeliveryJob.Next ack() {
         return DeliveryJob.Next.finish(inTurn(() -> {
             if (!window.followsDropped(slot)) {
@@ -214,8 +244,8 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
     }
 
     /**
-     * The aggregate's next event and all later acks wait for the nack, because it may stop the connector. Such a connector fails
-     * the nack with its cause, and delivers the event again after a restart.
+     * Nacks the message. The aggregate's next event and all later acks wait for the nack, because it may stop the
+     * connector. Such a connector fails the nack with its cause, and delivers the event again after a restart.
      */
     private DeliveryJob.Next nack(Throwable cause) {
         CompletableFuture<Void> passed = new CompletableFuture<>();
@@ -237,7 +267,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         return DeliveryJob.Next.finish(inTurn(nack), passed);
     }
 
-    /** Returns what sends a response after those of all earlier messages, and then ends the run for a revocation. */
+    /**
+     * Returns an action that queues an ack or nack behind those of all earlier messages, and then lets a revocation of
+     * the partition proceed.
+     */
     private Runnable inTurn(AckWindow.Response response) {
         subscriber.stalls().clear(this);
         return () -> {

@@ -8,10 +8,14 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.NextAction;
 
-/** Logs what becomes of a broker's message that has failed. Thread-safe. */
+/** Logs the retries, skips and nacks of a broker's failed messages. Thread-safe. */
 record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
 
-    /** The consumer is empty if the message has failed as a whole. */
+    /**
+     * Logs that a message will be retried.
+     *
+     * @param consumer empty if the failure belongs to no single consumer
+     */
     void retrying(String event, String consumer, NextAction action, Failure failure) {
         String channel = settings.channel();
         if (action.is(NextAction.Type.RETRY_FOR_EVER)) {
@@ -35,7 +39,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
             ConsumerLog.RETRYING.limited(
                     limiter, channel + " waits", null, event, channel, named(" for", consumer), advice);
         } else {
-            // A consumer's own failure has been logged with its stack trace, but not the store's.
+            // A consumer's failure has already been logged with its stack trace, but a store's outage has not.
             boolean outage = failure.kind() == CallVerdict.Kind.OUTAGE;
             ConsumerLog.RETRYING.limited(
                     limiter,

@@ -11,8 +11,8 @@ import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time before a pause or a stop in which a subscriber finishes the messages of a {@link ReceiveTransaction}, so that it can
- * commit. With any other connector it ends as soon as it begins. Thread-safe.
+ * Waits, before a pause or a stop, for the messages of a connector's {@link ReceiveTransaction} to finish, so that it
+ * can commit. Does not wait if the connector has no such transaction. Thread-safe.
  */
 final class TransactionDrain {
 
@@ -25,7 +25,10 @@ final class TransactionDrain {
         }
     }
 
-    /** The result completes when the transaction has ended, or the drain is given up. */
+    /**
+     * Starts draining the connector's transaction. The returned stage completes when the transaction has ended, or
+     * {@link #giveUp} is called.
+     */
     CompletionStage<?> begin(Function<ReceiveTransaction, CompletionStage<?>> drain) {
         ReceiveTransaction known = transaction;
         if (known != null) {
@@ -43,7 +46,11 @@ final class TransactionDrain {
         ended.complete(null);
     }
 
-    /** Waits for the end, and gives up at a {@link System#nanoTime()}. */
+    /**
+     * Waits for the connector's transaction to end.
+     *
+     * @param deadline when to give up, by {@link System#nanoTime}
+     */
     void await(long deadline) throws InterruptedException {
         try {
             ended.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

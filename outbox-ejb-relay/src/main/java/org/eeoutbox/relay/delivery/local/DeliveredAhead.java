@@ -10,12 +10,15 @@ import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 
 /**
- * The events that a batch has committed before the relay sent them. If their claim ends first, as it does after a second without
- * an ack, the next claim finds them here and does not deliver them again. The inbox skips those that have expired. Thread-safe.
+ * Remembers the events that a batch has committed before the relay sent them. If their claim ends first, as it does
+ * after a second without an ack, the next claim finds them here and does not deliver them again. If an entry has
+ * expired, the inbox skips the event as a duplicate. Thread-safe.
  */
 final class DeliveredAhead {
 
-    /** Another node may claim the events, and then nothing else removes them. */
+    /**
+     * How long a delivered event is remembered. If another node claims the event, only this expiry removes its entry.
+     */
     private static final Duration EXPIRY = Duration.ofMinutes(1);
 
     private record Delivered(List<String> consumers, long since) {}

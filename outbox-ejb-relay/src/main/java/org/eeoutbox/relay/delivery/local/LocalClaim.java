@@ -24,12 +24,16 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one claim of a local or parked channel. The relay sends an event only after its predecessor's ack, so a batch looks
- * ahead to the successors, and those that it has delivered are acked as soon as they are sent.
+ * The events of one claim of a local channel or parking channel. The relay sends an event only after its predecessor's
+ * ack, so a batch takes the successors from here in advance. Events that a batch has delivered are acked as soon as
+ * they are sent.
  */
 final class LocalClaim implements Destination.Sends {
 
-    /** One event. It passes between the worker and the scheduler's threads with the send and the ack, and is never shared. */
+    /**
+     * A claimed event, linked to the next one of its aggregate. The send and the ack hand it between the relay's worker
+     * and the scheduler's threads, so only one thread uses it at a time.
+     */
     static final class Link {
         final LocalRow row;
         private final Function<LocalRow, Delivery> deliveries;
@@ -62,7 +66,10 @@ final class LocalClaim implements Destination.Sends {
             return count;
         }
 
-        /** Hands over so many events, or those before the first that cannot be read. Each is offered to one batch only. */
+        /**
+         * Hands up to {@code events} events, starting with this one, over to a batch. Stops before an unreadable event.
+         * Each event is offered to one batch only.
+         */
         List<Delivery> join(int events) {
             List<Delivery> joined = new ArrayList<>();
             for (Link link = this; joined.size() < events && link != null; link = link.successor) {
@@ -76,7 +83,10 @@ final class LocalClaim implements Destination.Sends {
             return joined;
         }
 
-        /** Call it after this event's batch has ended, and before its ack. */
+        /**
+         * Remembers which consumers have processed the successors that joined this event's batch. Must be called after
+         * the batch has ended, and before this event's ack.
+         */
         void recordSuccessors(DeliveredAhead ahead) {
             for (Link link = successor; joinedSuccessors > 0 && link != null; link = link.successor) {
                 joinedSuccessors--;
@@ -89,7 +99,10 @@ final class LocalClaim implements Destination.Sends {
     private final BiConsumer<Link, Consumer<SendResult>> sender;
     private final DeliveredAhead ahead;
 
-    /** An event that has failed before is likely to fail again, and a replayed one to be a duplicate. Neither joins a batch. */
+    /**
+     * Links the claimed events of each aggregate. Only untried events may join a batch, since a failed event is likely
+     * to fail again, and a replayed one to be a duplicate.
+     */
     LocalClaim(
             List<List<Claimed>> chains,
             StoreHandle store,

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tells a pool that is too small from a single slow probe, which a busy machine or a pool that is still opening its connections
- * causes too. Thread-safe.
+ * Detects a connection pool that is too small, by counting slow attempts to get a connection. A single one proves
+ * nothing, since the machine may be busy or the pool still opening its connections. Thread-safe.
  */
 final class PoolShortage {
 

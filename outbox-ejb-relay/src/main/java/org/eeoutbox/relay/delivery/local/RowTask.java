@@ -16,7 +16,7 @@ import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the actions for one row, and reports the result to the relay. */
+/** Delivers one claimed event to its consumers, and reports the result to the relay. */
 final class RowTask implements BatchableTask, StoreGate.Task {
 
     private final LocalClaim.Link link;

@@ -51,7 +51,9 @@ public record EventCodec(
         return List.copyOf(events);
     }
 
-    /** A deserializer or a key may depend on the tenant. */
+    /**
+     * Returns the scope of a message's tenant, since the deserializer or the decryption key may depend on the tenant.
+     */
     private TenantScope scopeOf(OutboxMessage message) {
         return registry.tenancy()
                 .flatMap(tenancy -> TenantNames.of(message).map(tenancy::scope))
@@ -77,7 +79,7 @@ public record EventCodec(
         return message.contentType(serializer.contentType()).build();
     }
 
-    /** As capture chooses it, but without encryption. */
+    /** Returns the serializer that capture would choose for an event class, without encryption. */
     public PayloadSerializer serializer(String channel, Class<?> eventClass) {
         Optional<PayloadFormat> format =
                 PayloadFormats.load(ApplicationLoader.of(EventCodec.class)).forWriting(eventClass, channel, config);
@@ -88,17 +90,17 @@ public record EventCodec(
         return custom.isUnsatisfied() ? defaultSerializer.get() : custom.get();
     }
 
-    /** Begins another service's message. */
+    /** Returns a builder for a message that simulates another service's event. */
     public static OutboxMessage.Builder foreign(String channel, String type) {
         return OutboxMessage.about("test", "test").channel(channel).type(type);
     }
 
-    /** With a new id and no sequence. */
+    /** Converts a message to a delivered event with a random id and no sequence. */
     public static Envelope envelope(OutboxMessage message, Instant time) {
         return envelope(message, OptionalLong.empty(), time);
     }
 
-    /** With a new id. */
+    /** Converts a message to a delivered event with a random id and the given sequence. */
     public static Envelope envelope(OutboxMessage message, OptionalLong sequence, Instant time) {
         return Envelope.of(
                 new OutboxEvent(UUID.randomUUID(), message, sequence, OptionalLong.empty(), time, 0, 1), SOURCE);

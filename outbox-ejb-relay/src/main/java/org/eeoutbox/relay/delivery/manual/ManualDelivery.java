@@ -33,22 +33,27 @@ import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The engine's delivery without its schedulers, for the test kit: each method makes one attempt on the calling thread, and
- * returns the first failure. Calls are not timed, no circuit breaker opens, and the default store stands for all. Thread-safe.
+ * Delivers events synchronously, for the test kit. Each method makes one attempt on the calling thread, and returns the
+ * first failure. Calls have no timeout, no circuit breaker opens, and all tenants use the default store. Thread-safe.
  */
 @NullMarked
 public final class ManualDelivery {
 
     private record Parked(ChannelDeliveries deliveries, Recipient consumer) {}
 
-    /** Postpones a row until the kit makes it due. */
+    /** A retry delay that is long enough for a row to wait until the test kit makes it due. */
     private static final Duration NEVER = Duration.ofDays(1);
 
     private final StoreHandle store;
     private final Map<String, ChannelDeliveries> deliveries = new HashMap<>();
     private final Map<String, Parked> parked = new HashMap<>();
 
-    /** Unless {@code parks} is set, a channel with {@code on-failure=park} fails like any other. */
+    /**
+     * Sets up synchronous delivery for all channels.
+     *
+     * @param parks false to report failures even on channels with {@code on-failure=park}, instead of parking the
+     *     events
+     */
     public ManualDelivery(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
         Routes routes = new Routes(registry, parking, true, System::nanoTime);
         CallFailureClassifier classifier =
@@ -72,7 +77,7 @@ public final class ManualDelivery {
         }
     }
 
-    /** The channels of parked copies, whether or not this instance parks. */
+    /** Returns the consumers' parking channels, whether or not this instance parks events. */
     public Set<String> parkedChannels() {
         return Set.copyOf(parked.keySet());
     }
@@ -85,7 +90,10 @@ public final class ManualDelivery {
                 .map(Failure::cause);
     }
 
-    /** Delivers a row that the relay has claimed: a local event, or a parked copy. The kit skips every wait. */
+    /**
+     * Delivers a row that the relay has claimed: a local event, or a parked copy. Waits that a consumer has requested
+     * are skipped.
+     */
     public SendResult claimed(Claimed claimed, String source) {
         LocalRow row = new LocalRow(claimed, store, EmptyQueues.unknown());
         String channel = claimed.event().channel();
@@ -102,7 +110,10 @@ public final class ManualDelivery {
         return requireNonNull(deliveries.get(channel), channel);
     }
 
-    /** No queue drains meanwhile, so a delivery that is only postponed runs again at once, until it is parked. */
+    /**
+     * Runs a delivery until it is no longer postponed. Waiting between runs would be useless, since no parked events
+     * drain meanwhile, so a postponed event ends up parked.
+     */
     private static NextAction run(Delivery delivery) {
         NextAction action;
         do {

@@ -27,19 +27,20 @@ import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parks the events of one consumer, and decides which of them wait behind their aggregate's queue of parked ones. Thread-safe.
+ * Parks the events of one consumer, and decides which of them wait behind their aggregate's queue of parked ones.
+ * Thread-safe.
  *
- * <p>An event passes the queue in two cases. A redelivery from before the queue does, since behind it, its effect would come
- * last. And where the inbox rejects gaps, an event does that the queue may be waiting for. The inbox then keeps the order, and
- * such an event is parked outside the queue if it fails.
+ * <p>An event may overtake the queue in two cases. One is the redelivery of an event that is older than the queue,
+ * whose effect would otherwise come last. The other, with {@code order=reject}, is an event that the queue may be
+ * waiting for. The inbox then keeps the order, and such an event is parked outside the queue if it fails.
  *
- * <p>While the relay is delivering the last few copies, a new event waits for up to a second instead of being parked, so
- * that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event during
- * its call, no copy is made and no further consumer is called.
+ * <p>While the relay is delivering the last few copies, a new event waits for up to a second instead of being parked,
+ * so that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event
+ * during its call, no copy is made and no further consumer is called.
  */
 public final class ConsumerParking {
 
-    /** How much of a long queue is compared with a redelivery. */
+    /** The maximum number of parked copies that are compared with a possibly redelivered event. */
     private static final int MAX_COMPARED = 1_000;
 
     private final TypedConsumer consumer;
@@ -48,12 +49,16 @@ public final class ConsumerParking {
     private final boolean present;
     private final List<FormerQueue> former;
 
-    /** The relay is woken by its store's name. */
+    /**
+     * Creates the parking for a consumer under its current name.
+     *
+     * @param wakeRelay gets the store's name and the shard of each new copy
+     */
     public ConsumerParking(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
         this(consumer, consumer.name(), wakeRelay, nanoClock);
     }
 
-    /** The same under one of the consumer's names. */
+    /** Creates the parking for a consumer under its current name or a former one. */
     ConsumerParking(
             TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
         this.consumer = consumer;
@@ -63,17 +68,20 @@ public final class ConsumerParking {
         this.former = present ? FormerQueue.of(consumer, nanoClock) : List.of();
     }
 
-    /** The queues of the consumer's former names. */
+    /** Returns the parked events that earlier releases have stored under the consumer's former names. */
     public List<FormerQueue> former() {
         return former;
     }
 
-    /** The channel of the copies. */
+    /** Returns the name of the consumer's parking channel, such as {@code orders@billing}. */
     public String channel() {
         return channel;
     }
 
-    /** Whether an event is known to have no queue to wait behind. */
+    /**
+     * Whether the event's aggregate is known to have no parked copies, under the consumer's current name or a former
+     * one.
+     */
     public boolean isClear(Route route, EmptyQueues queues) {
         return route.queues().stream()
                 .allMatch(queue ->
@@ -104,7 +112,7 @@ public final class ConsumerParking {
                 .anyMatch(queue -> queue.store().parking().get().state(key(queue.aggregate())) != Parking.State.EMPTY);
     }
 
-    /** The first copy of a queue, if it has one. */
+    /** Reads an aggregate's first parked copy, if it has one. */
     public Optional<EventOrder> first(Route.Queue queue) {
         return queue.store().parking().get().first(key(queue.aggregate()), 1).stream()
                 .findFirst();
@@ -115,9 +123,10 @@ public final class ConsumerParking {
     }
 
     /**
-     * Compares an event with one of its route's queues. The copy is made only if that queue exists.
+     * Decides whether an event must wait behind a queue of parked copies.
      *
-     * @return why the consumer is not called; empty if it is
+     * @param copy builds the event's copy for the comparison; called only if the queue is not empty
+     * @return why the consumer is not called; empty if it may be called
      */
     public Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
         Parking parking = queue.store().parking().get();
@@ -153,7 +162,10 @@ public final class ConsumerParking {
         return copies.stream().allMatch(event::arrivedBefore);
     }
 
-    /** In a mirrored or recreated topic, a new record without a sequence can have the offset and the time of a redelivery. */
+    /**
+     * Whether an event without a sequence is missing from the consumer's inbox. In a mirrored or recreated topic, a new
+     * record can have the offset and the time of a redelivery.
+     */
     private boolean isNewToInbox(Route route, EventOrder event) {
         return consumer.isIdempotent()
                 && route.admitted()
@@ -162,8 +174,8 @@ public final class ConsumerParking {
     }
 
     /**
-     * Tells the inbox which event comes first. It would otherwise take this one for the first of an aggregate that it does not know,
-     * or has forgotten.
+     * Makes the inbox expect the aggregate's earliest event, which is a parked copy or this event. The inbox would
+     * otherwise accept this event as the first of an aggregate that it does not know, or has forgotten.
      */
     private void expectFirst(Route route, List<EventOrder> queue, EventOrder event) {
         expect(
@@ -171,7 +183,10 @@ public final class ConsumerParking {
                 queue.stream().filter(copy -> copy.precedes(event)).findFirst().orElse(event));
     }
 
-    /** Without a tenant there is no inbox to tell. */
+    /**
+     * Makes the inbox wait for an event before its successors. Does nothing unless the tenant is active, since its
+     * inbox cannot be reached otherwise.
+     */
     private void expect(Route route, EventOrder event) {
         if (route.admitted()) {
             consumer.expect(ParkedCopy.metadata(event.headers()), route.scope());
@@ -179,8 +194,8 @@ public final class ConsumerParking {
     }
 
     /**
-     * Whether a copy that was parked without a known tenant has to wait for the tenant's own queue. That queue is older, since
-     * no event joins it while this copy is parked, unless the event may pass the copy.
+     * Whether a copy that was parked while its tenant was unknown must wait for the copies that are parked under that
+     * tenant. Those are older, since an event joins them while this copy is parked only if it may overtake this copy.
      */
     public boolean followsOwnQueue(Route route, StoreHandle store, OutboxMessage copy) {
         String tenant = route.owned().tenant();
@@ -193,7 +208,7 @@ public final class ConsumerParking {
             return false;
         }
         EventOrder order = new EventOrder(copy.headers());
-        // A listed store may be in the default store's database, where the copy finds itself.
+        // A tenant store may share the default store's tables, so the query can return this very copy.
         return route.parksIn().parking().get().first(key(qualified ? stored : stored.of(tenant)), 1).stream()
                 .anyMatch(first -> !first.equals(order) && !order.precedes(first) && !order.arrivedBefore(first));
     }
@@ -206,7 +221,10 @@ public final class ConsumerParking {
                         .isPresent();
     }
 
-    /** Like {@link #park}, after a failure or without a call, so for an event that the inbox may not have seen. */
+    /**
+     * Parks an event that the inbox may not have seen, because its call has failed or was not made. With {@code
+     * order=reject}, first makes the inbox wait for that event.
+     */
     public Optional<UUID> parkFailed(Route route, OutboxMessage copy, @Nullable OutboxEvent row) {
         Optional.of(new EventOrder(copy.headers()))
                 .filter(this::isOrderedByInbox)
@@ -236,7 +254,10 @@ public final class ConsumerParking {
                         new OutboxEvent(id, copy, OptionalLong.empty(), OptionalLong.empty(), Instant.EPOCH, 0, 0));
     }
 
-    /** Under its former name, the consumer had no inbox. */
+    /**
+     * Derives a copy's id. Under a former name the consumer had no inbox, so a producer's duplicates get different ids
+     * there.
+     */
     private UUID id(OutboxMessage copy) {
         return CopyId.of(copy, present && consumer.isIdempotent());
     }

@@ -16,13 +16,14 @@ import org.eeoutbox.internal.consumer.EventOrder;
 final class CopyId {
 
     /**
-     * These differ between the deliveries of one message. {@link ParkedCopy#UNKNOWN_TO} may too, but only a copy with that
-     * header reaches a consumer that is added later, so no other copy can stand in for it.
+     * The headers that differ between deliveries of one message, and so are no part of a copy's id. {@link
+     * ParkedCopy#UNKNOWN_TO} may differ too, but stays in the id, because only a copy with that header reaches a
+     * consumer that is added later.
      */
     private static final Set<String> OF_A_DELIVERY =
             Set.of("JMSXDeliveryCount", "x-delivery-count", ParkedCopy.METHOD, ParkedCopy.TAKEN_BY, ParkedCopy.FAILURE);
 
-    /** These differ when a producer sends an event again. */
+    /** The headers that differ when a producer sends the same event again. */
     private static final Set<String> OF_A_SEND = Set.of(
             "outbox.partition",
             "outbox.offset",
@@ -36,18 +37,24 @@ final class CopyId {
 
     private CopyId() {}
 
-    /** The id that the release b98b54c4 gave a CloudEvent's copy. Only the inbox may take it for the message's identity. */
+    /**
+     * Returns the id that the release b98b54c4 gave a CloudEvent's copy. It depends only on the channel, the source and
+     * the event id, so it identifies a message only for a consumer with the inbox.
+     */
     static Optional<UUID> inEarlierRelease(OutboxMessage copy) {
         String prefix = copy.channel().orElseThrow() + '\n' + copy.headers().getOrDefault("ce.source", "") + '\n';
         return Optional.ofNullable(copy.headers().get("ce.id"))
                 .map(id -> UUID.nameUUIDFromBytes((prefix + id).getBytes(UTF_8)));
     }
 
-    /** With the inbox, a producer's duplicate of a numbered event has the same id too, since it would have no effect. */
+    /**
+     * Derives a copy's id from its content. If the consumer uses the inbox, a producer's duplicate of an event with a
+     * sequence gets the same id, since it would have no effect.
+     */
     static UUID of(OutboxMessage copy, boolean inbox) {
         Map<String, String> headers = new TreeMap<>(copy.headers());
         if (Stream.of("ce.id", "outbox.offset", "JMSMessageID").noneMatch(headers::containsKey)) {
-            return UUID.randomUUID(); // Nothing tells a redelivery from an equal message.
+            return UUID.randomUUID(); // A redelivery looks like a new, equal message.
         }
         headers.keySet().removeAll(OF_A_DELIVERY);
         if (inbox

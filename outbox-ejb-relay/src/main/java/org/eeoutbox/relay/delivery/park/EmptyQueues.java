@@ -10,12 +10,13 @@ import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 
 /**
- * Which aggregates of one claim or batch have no parked events, asked once for each consumer and store. Thread-safe.
+ * Caches which aggregates of one claim or batch have no parked events, with one look-up for each consumer and store.
+ * Thread-safe.
  *
- * <p>The answer holds for the whole claim or batch. An event's earlier ones were either finished before the question, or belong
- * to the same claim or batch. Each of those has then succeeded here, or has been {@linkplain #forget parked here}. Another node
- * can at most park a second copy of one. That is also true of an answer that was read in one snapshot with the claim's events,
- * which saves the question.
+ * <p>The result stays valid for the whole claim or batch. An event's predecessors were either finished before the
+ * look-up, or belong to the same claim or batch. Each of the latter has then succeeded here, or has been {@linkplain
+ * #forget parked here}. Another node can at most park a second copy of one. The same is true of a result that was read
+ * in one snapshot with the claim's events, which saves the look-up.
  */
 public final class EmptyQueues {
 
@@ -38,12 +39,12 @@ public final class EmptyQueues {
         this.emptyWhenClaimed = emptyWhenClaimed;
     }
 
-    /** Knows of no aggregate. */
+    /** Returns a cache that reports no queue as empty, so that each event is checked in the database. */
     public static EmptyQueues unknown() {
         return new EmptyQueues(Set::of);
     }
 
-    /** False if it is not known. A question that fails is not asked again. */
+    /** Whether a queue of parked copies is known to be empty. A look-up that fails is not repeated. */
     synchronized boolean contains(ConsumerParking parking, Route.Queue queue) {
         Question question = new Question(parking, queue.store().name());
         if (forgotten.contains(new Queue(question, queue.aggregate()))) {
@@ -61,7 +62,7 @@ public final class EmptyQueues {
         return empty.contains(queue.aggregate());
     }
 
-    /** One of the aggregate's events may be about to be parked. */
+    /** Stops treating a queue as empty, because one of its aggregate's events may be about to be parked. */
     public synchronized void forget(ConsumerParking parking, Route.Queue queue) {
         forgotten.add(new Queue(new Question(parking, queue.store().name()), queue.aggregate()));
     }

@@ -39,7 +39,10 @@ public final class FormerQueue {
     private final LongSupplier clock;
     private final AtomicLong refreshAt;
 
-    /** Whether each store has copies, by its name. None are added unless a deployment has the name. */
+    /**
+     * Caches, by store name, whether copies exist under the former name. No copies are added unless a deployment still
+     * uses that name.
+     */
     private final Map<String, Boolean> hasCopies = new ConcurrentHashMap<>();
 
     private volatile boolean inUse = true;
@@ -50,7 +53,8 @@ public final class FormerQueue {
         this.name = name;
         this.clock = nanoClock;
         this.refreshAt = new AtomicLong(nanoClock.getAsLong());
-        // This node parks there only while its relay leaves the channel alone.
+        // There is no relay to wake: this node parks under the former name only while another deployment delivers that
+        // channel.
         this.consumerParking = new ConsumerParking(consumer, name, (store, shard) -> {}, nanoClock);
     }
 
@@ -68,12 +72,15 @@ public final class FormerQueue {
         return consumerParking;
     }
 
-    /** Whether a deployment has the name, or that is not known yet. */
+    /** Whether some deployment still uses the consumer's former name. True until that has been checked. */
     public boolean isInUse() {
         return inUse;
     }
 
-    /** Asks the default store every few seconds whether the name is in use. May block. */
+    /**
+     * Checks in the default store, at most every few seconds, whether a deployment still uses the former name. May
+     * block.
+     */
     public void refresh(StoreHandle store) {
         long now = clock.getAsLong();
         long due = refreshAt.get();
@@ -90,7 +97,7 @@ public final class FormerQueue {
                 state.log(null, consumer.name(), consumer.channel().name(), name);
             }
         } catch (RuntimeException e) {
-            // An outage is reported by those who need the tables.
+            // Debug level is enough, since the relay and the deliveries report an outage.
             LOG.log(System.Logger.Level.DEBUG, "Could not look for the consumer's former name.", e);
         }
     }
@@ -112,13 +119,16 @@ public final class FormerQueue {
         return !mayHaveCopies(queue.store()) || queues.contains(consumerParking, queue);
     }
 
-    /** The first of an aggregate's copies that is still to take effect in its turn. */
+    /**
+     * Returns the aggregate's first copy under the former name that has not been overtaken, and that new events must
+     * wait for.
+     */
     public Optional<EventOrder> next(Route route, Route.Queue queue) {
         if (!mayHaveCopies(queue.store())) {
             return Optional.empty();
         }
         List<EventOrder> copies = copies(queue);
-        // Another application may have a consumer with that name.
+        // The copies may belong to another application's consumer with the same name.
         if (copies.isEmpty() || (inUse && copies.stream().noneMatch(this::isForOwnMethod))) {
             return Optional.empty();
         }
@@ -126,7 +136,10 @@ public final class FormerQueue {
         return copies.stream().filter(copy -> sequence(copy) >= reached).findFirst();
     }
 
-    /** Whether the consumer has received a later event of the copy's aggregate, and has not processed the copy's own. */
+    /**
+     * Whether the consumer has received a later event of the copy's aggregate without having processed the copy's
+     * event.
+     */
     public boolean isOvertaken(Route route, Route.Queue queue, OutboxMessage message) {
         EventOrder copy = new EventOrder(message.headers());
         return message.ordered()
@@ -135,8 +148,9 @@ public final class FormerQueue {
     }
 
     /**
-     * The sequence of the latest event that has passed the copies. After an event has failed, the inbox has its predecessor's
-     * sequence, which shows nothing if that predecessor is one of the copies.
+     * Returns the aggregate's sequence in the inbox, below which copies are overtaken, or {@code Long.MIN_VALUE} if
+     * that is unknown. A failed event leaves its predecessor's sequence in the inbox, so the sequence of an unprocessed
+     * copy proves nothing.
      */
     private long reached(Route route, EventOrder any, List<EventOrder> copies) {
         OptionalLong last = route.admitted()
@@ -160,7 +174,10 @@ public final class FormerQueue {
         return consumer.hasMethod(copy.headers().getOrDefault(ParkedCopy.METHOD, ""));
     }
 
-    /** Nothing shows that a copy without a sequence has been overtaken. */
+    /**
+     * Returns a copy's sequence. Without one it returns {@code Long.MAX_VALUE}, so that the copy never counts as
+     * overtaken.
+     */
     private static long sequence(EventOrder copy) {
         return copy.position().map(Position::sequence).orElse(Long.MAX_VALUE);
     }

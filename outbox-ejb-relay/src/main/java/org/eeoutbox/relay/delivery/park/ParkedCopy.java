@@ -59,16 +59,19 @@ public final class ParkedCopy {
     private static final String ESCAPED_HEADER = OWN + "header.";
     private static final String ESCAPED_ATTRIBUTE = OWN + "attribute.";
 
-    /** The consumer's method that takes the event. */
+    /** The header that names the consumer method for a parked event. */
     public static final String METHOD = ParkingChannel.METHOD;
 
-    /** Another consumer that takes the event. The copy only keeps its aggregate's order. */
+    /**
+     * The header that names another consumer that accepts the event. A copy with this header only preserves its
+     * aggregate's order.
+     */
     public static final String TAKEN_BY = OWN + "taken-by";
 
-    /** The {@link #names} of the channel's consumers, none of which takes the event. */
+    /** The header that lists the {@link #names} of the channel's consumers if none of them accepts the event. */
     public static final String UNKNOWN_TO = OWN + "unknown-to";
 
-    /** A {@link RecordedFailure}. Consumers do not see it. */
+    /** The header that stores a {@link RecordedFailure}. Consumers do not see it. */
     static final String FAILURE = ParkingChannel.FAILURE;
 
     private static final String CONTENT_TYPE = "content-type";
@@ -82,7 +85,7 @@ public final class ParkedCopy {
     private ParkedCopy() {}
 
     /**
-     * Throws an {@link OutboxMessageException} if the event cannot be stored whole.
+     * Builds the parked copy of an event. Throws an {@link OutboxMessageException} if the event cannot be stored whole.
      *
      * @param purpose the header {@link #METHOD}, {@link #TAKEN_BY} or {@link #UNKNOWN_TO}
      */
@@ -90,7 +93,10 @@ public final class ParkedCopy {
         return of(channel, event, Aggregates.ofCopy(event.metadata()), purpose);
     }
 
-    /** The same for the queue of a given aggregate. */
+    /**
+     * Builds the parked copy of an event for a given aggregate's queue. Throws an {@link OutboxMessageException} if the
+     * event cannot be stored whole.
+     */
     public static OutboxMessage of(
             String channel, Envelope event, Aggregate aggregate, Map.Entry<String, String> purpose) {
         EventMetadata metadata = event.metadata();
@@ -131,7 +137,10 @@ public final class ParkedCopy {
         return (Aggregates.ordering(metadata).isPresent() ? message : message.unordered()).build();
     }
 
-    /** The same copy as a delayed event that is due, so that the relay keeps its order as it does that of the original. */
+    /**
+     * Turns the copy of a scheduled event into a delayed event that is already due, so that the relay keeps it in order
+     * as it does the original.
+     */
     public static OutboxMessage inTurn(OutboxMessage copy) {
         return copy.toBuilder().availableAt(Instant.EPOCH).build();
     }
@@ -141,8 +150,9 @@ public final class ParkedCopy {
     }
 
     /**
-     * Whether a consumer may have been added for a copy's type. A copy from an earlier release does not say if some other
-     * consumer took its event, which is in doubt only where unknown types fail.
+     * Whether a consumer may still need a copy's event, because it was added after the event was parked as of an
+     * unknown type. A copy from an earlier release does not record whether any consumer accepted the event, and counts
+     * only with {@code unknown-types=fail}.
      */
     public static boolean mayBeOwedTo(OutboxMessage copy, String consumer, boolean unknownTypesFail) {
         Map<String, String> headers = copy.headers();
@@ -153,7 +163,7 @@ public final class ParkedCopy {
         return others == null ? unknownTypesFail : !List.of(others.split(",")).contains(names(List.of(consumer)));
     }
 
-    /** The same copy for another consumer, whose method takes it. */
+    /** Readdresses a parked copy to another consumer's parking channel and method, and clears its recorded failure. */
     public static OutboxMessage forAnother(OutboxMessage copy, String channel, String method) {
         OutboxMessage.Builder other = copy.toBuilder().channel(channel).header(METHOD, method);
         return (copy.headers().containsKey(FAILURE) ? other.header(FAILURE, "") : other).build();
@@ -177,15 +187,16 @@ public final class ParkedCopy {
         }
     }
 
-    /** A JMS property can hold half of a surrogate pair. */
+    /** Replaces unpaired surrogates, which a JMS property can contain and UTF-8 cannot encode. */
     private static String encodable(String text) {
         return Utf8.canEncode(text) ? text : new String(text.getBytes(UTF_8), UTF_8);
     }
 
     /**
-     * The event as it was received, with an operator's repairs.
+     * Restores the received event from its parked copy, with any repairs by an operator.
      *
-     * @param followsSkip whether it names no predecessor, since the inbox would wait for that one in vain
+     * @param followsSkip whether to remove the previous sequence, so that the inbox does not wait for a skipped
+     *     predecessor
      */
     public static Envelope restore(OutboxMessage copy, boolean followsSkip) {
         Map<String, String> stored = new HashMap<>(copy.headers());
@@ -202,7 +213,7 @@ public final class ParkedCopy {
         return Optional.ofNullable(copy.headers().get(ATTRIBUTE + TenantNames.ATTRIBUTE));
     }
 
-    /** Without the content type. */
+    /** Restores an event's metadata, except its content type, from the headers of its parked copy. */
     public static EventMetadata metadata(Map<String, String> stored) {
         return metadata(stored, NO_CONTENT_TYPE);
     }
@@ -210,7 +221,8 @@ public final class ParkedCopy {
     private static EventMetadata metadata(Map<String, String> stored, String contentType) {
         Map<String, String> attributes = new HashMap<>();
         Map<String, String> headers = new HashMap<>();
-        // Only the stored names count: a producer's own header of such a name has been escaped.
+        // Broker details are recognised by their stored names. A producer's own header with such a name has been
+        // escaped.
         Map<String, String> details = new HashMap<>();
         stored.forEach((name, value) -> {
             if (DETAIL.matcher(name).matches()) {

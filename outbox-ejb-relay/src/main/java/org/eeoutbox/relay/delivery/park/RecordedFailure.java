@@ -33,13 +33,18 @@ public final class RecordedFailure {
     private static final String NONE = "none";
     private static final Pattern HEADER = Pattern.compile("(?s)(" + PERMANENT + "|[0-9]{1,9}) (.*)");
 
-    /** Removed from the stored error, since the exception that later reports the failure puts its own class in front. */
+    /**
+     * Matches the class name at the start of an error text. It is not stored, since the exception that later reports
+     * the failure adds its own.
+     */
     private static final Pattern API_CLASS =
             Pattern.compile("^org\\.eeoutbox\\.(PermanentFailure|RetryAfter)Exception: ");
 
     private RecordedFailure() {}
 
-    /** After an ordinary failed attempt, the copy stays as it is. */
+    /**
+     * Records a permanent failure or a requested wait in a copy's header. Any other failure leaves the copy unchanged.
+     */
     public static OutboxMessage addTo(OutboxMessage copy, Failure failure) {
         if (failure.kind() != Kind.PERMANENT && failure.kind() != Kind.WAIT) {
             return copy;
@@ -54,13 +59,13 @@ public final class RecordedFailure {
         if (failure.kind() == Kind.PERMANENT && hasRoomForTrace(copy)) {
             header += '\n' + StackTrace.withoutMessages(failure.cause(), MAX_TRACE);
         }
-        // The cut may have split a surrogate pair.
+        // The text is encoded and decoded again, because truncating it may have split a surrogate pair.
         return copy.toBuilder()
                 .header(ParkedCopy.FAILURE, new String(header.getBytes(UTF_8), UTF_8))
                 .build();
     }
 
-    /** Marks the copy of an event that was parked in place of its direct call. */
+    /** Marks a copy as parked without a call, because its consumer was diverted. */
     public static OutboxMessage markDiverted(OutboxMessage copy) {
         return hasRoomForTrace(copy)
                 ? copy.toBuilder().header(ParkedCopy.FAILURE, NONE).build()
@@ -71,7 +76,7 @@ public final class RecordedFailure {
         return NONE.equals(copy.headers().get(ParkedCopy.FAILURE));
     }
 
-    /** An event must not become unstorable for the sake of its trace. */
+    /** Whether a stack trace fits into a copy's headers. The trace must not make the event too large to park. */
     private static boolean hasRoomForTrace(OutboxMessage copy) {
         int used = copy.headers().entrySet().stream()
                 .mapToInt(header -> header.getKey().length() + header.getValue().length())

@@ -11,13 +11,13 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.spi.Utf8;
 
-/** Finds the aggregate of a received event, also of another producer. */
+/** Determines the aggregate of a received event, whether or not an outbox has produced it. */
 public final class Aggregates {
 
-    /** The aggregate type of another producer's record. */
+    /** The aggregate type of a record that no outbox has produced, whose key serves as the aggregate id. */
     private static final String KEY = "key";
 
-    /** Both parts fit the outbox's columns. */
+    /** An aggregate's type and id, both of which fit the outbox's columns. */
     public record Aggregate(String type, String id) {
 
         /** The aggregate of this type and id that belongs to a tenant, in its stored form. */
@@ -31,7 +31,10 @@ public final class Aggregates {
 
     private Aggregates() {}
 
-    /** Empty for a record without a key, which no broker keeps in order with any other. */
+    /**
+     * Returns an event's aggregate, qualified by its tenant. Empty for a record without a key, which no broker keeps in
+     * order with any other.
+     */
     public static Optional<Aggregate> of(EventMetadata event) {
         return withoutTenant(event).map(aggregate -> qualify(aggregate, event));
     }
@@ -59,7 +62,10 @@ public final class Aggregates {
                 .map(id -> new Aggregate(KEY, fitting(id, OutboxMessage.MAX_AGGREGATE_ID)));
     }
 
-    /** The aggregate in whose order the event stands. An outbox sends its unordered events without a sequence. */
+    /**
+     * Returns the aggregate within which an event must stay in order. Empty for a record without a key, and for an
+     * outbox's unordered event, which has no sequence.
+     */
     public static Optional<Aggregate> ordering(EventMetadata event) {
         boolean unordered = event.attribute("aggregatetype").isPresent()
                 && event.attribute("schemaversion").isPresent()

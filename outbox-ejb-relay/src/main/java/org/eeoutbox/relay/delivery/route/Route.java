@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tenant as which one event is delivered, and where it is parked.
  *
- * @param state that of its tenant; unless it is active, the scope refuses all work
- * @param store that of its tenant, on which its calls depend
- * @param parksIn where it is parked if it fails
- * @param fallback where its predecessors were parked while their tenant was missing or unknown
+ * @param state the tenant's state; unless it is active, the scope refuses all work
+ * @param store the tenant's store, on which the event's calls depend
+ * @param parksIn the store in which the event is parked if it fails
+ * @param fallback the store in which its predecessors were parked while their tenant was missing or unknown
  */
 public record Route(
         Routes.Owned owned,
@@ -27,7 +27,7 @@ public record Route(
     /** The parked copies of one aggregate in one store. */
     public record Queue(StoreHandle store, Aggregate aggregate) {}
 
-    /** Whether work can run as its tenant. */
+    /** Whether the event's tenant is active, so that work can run as that tenant. */
     public boolean admitted() {
         return state == TenantState.ACTIVE;
     }
@@ -56,12 +56,15 @@ public record Route(
                 && Aggregates.ordering(event).isEmpty();
     }
 
-    /** Where a failure puts the event. */
+    /** Returns the queue in which the event is parked if it fails. */
     public Queue home() {
         return new Queue(parksIn, Aggregates.ofCopy(event().metadata()));
     }
 
-    /** The queues that the event must not pass; none if it is unordered. It joins the first that has copies. */
+    /**
+     * Returns the queues of parked copies that the event must not overtake; none if it is unordered. The event joins
+     * the first queue that is not empty.
+     */
     public List<Queue> queues() {
         Aggregate aggregate = Aggregates.ordering(event().metadata()).orElse(null);
         if (aggregate == null) {

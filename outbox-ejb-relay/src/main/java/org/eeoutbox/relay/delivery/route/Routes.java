@@ -33,9 +33,9 @@ public final class Routes {
     /**
      * An event with the name of its tenant, which has not been checked.
      *
-     * @param event shows the tenant
-     * @param tenant null if it has none
-     * @param problem why none could be derived
+     * @param event the event, with its tenant as an attribute
+     * @param tenant null if the event has no tenant
+     * @param problem why no tenant could be derived
      */
     public record Owned(
             Envelope event,
@@ -51,12 +51,17 @@ public final class Routes {
     private final boolean oneStore;
     private final TenantOutages outages;
 
-    /** By tenant, as of its last delivery. Empty while there is only the default store. */
+    /** Each tenant's store as of its last delivery. Empty while there is only the default store. */
     private final Map<String, StoreHandle> lastSeen = new ConcurrentHashMap<>();
 
     private volatile boolean severalStores;
 
-    /** With {@code oneStore}, as in the test kit, the default store stands for all, and each delivery probes an unavailable tenant. */
+    /**
+     * Creates the routing for a deployment's consumers.
+     *
+     * @param oneStore true in the test kit, where all tenants use the default store and each delivery probes an
+     *     unavailable tenant
+     */
     public Routes(ConsumerRegistry consumers, Supplier<Parking> parking, boolean oneStore, LongSupplier nanoClock) {
         this.support = consumers.support();
         this.tenancy = consumers.tenancy().orElse(null);
@@ -105,7 +110,7 @@ public final class Routes {
         lastSeen.values().removeIf(tables -> tables.name().equals(store.name()));
     }
 
-    /** Calls the application only for an event that names no tenant. */
+    /** Finds an event's tenant. Calls {@code Tenants.derive} only if the event names none. */
     public Owned identify(Envelope event) {
         if (tenancy == null) {
             return new Owned(event, event.metadata().tenant().orElse(null), false, null);
@@ -120,12 +125,12 @@ public final class Routes {
         }
     }
 
-    /** A structured CloudEvent may have been parked whole. */
+    /** Returns an event's metadata, taken from the body if it is a structured-mode CloudEvent that was parked whole. */
     private EventMetadata unwrapped(Envelope event) {
         try {
             return support.unwrap(event).metadata();
         } catch (RuntimeException unreadable) {
-            return event.metadata(); // Its delivery fails with the cause.
+            return event.metadata(); // The delivery reports the failure.
         }
     }
 
@@ -135,7 +140,7 @@ public final class Routes {
     }
 
     /**
-     * Checks the tenant for one delivery. May block.
+     * Checks an event's tenant, and returns the route for one delivery. May block.
      *
      * @param local the store of an event of a local channel, or of its copy; null for a broker's message or its copy
      */
@@ -217,7 +222,10 @@ public final class Routes {
         return Optional.of(outages.failed(tenant, reason, /* needsProbe= */ true));
     }
 
-    /** A tenant that cannot be entered fails for that reason. */
+    /**
+     * Whether the persistence unit gets a connection as a tenant. Also true if the tenant cannot be entered, so that
+     * its event fails with that error instead.
+     */
     private boolean canConnect(TenantScope tenant) {
         try {
             return tenant.call(support::canTenantConnect);

@@ -5,30 +5,32 @@ import org.jspecify.annotations.Nullable;
 /** The tenant and the store that an event's calls depend on. Any thread may ask, and no method blocks. */
 public interface StoreAffinity {
 
-    /** For work that belongs to no tenant. */
+    /** The affinity of work that depends on no tenant or store. */
     StoreAffinity NONE = new StoreAffinity() {};
 
-    /** A batch has the events of one tenant. */
+    /** Returns the event's tenant, or null if it has none. Only events of the same tenant share a batch. */
     default @Nullable String tenant() {
         return null;
     }
 
-    /** Whether the event has arrived without its tenant. */
+    /** Whether the event named no tenant, so that its tenant comes from {@code Tenants.derive}. */
     default boolean isDerived() {
         return false;
     }
 
-    /** The store on which its calls depend; null if there is only one, or if that is not yet known. */
+    /**
+     * Returns the store on which the event's calls depend; null if there is only one store, or if it is not yet known.
+     */
     default @Nullable StoreHandle store() {
         return null;
     }
 
-    /** Whether its last run has failed through no fault of the event. */
+    /** Whether the event's last delivery failed because of an outage, and not because of the event. */
     default boolean metOutage() {
         return false;
     }
 
-    /** Whether all its consumers are done with it, which shows that its tenant's calls return. */
+    /** Whether all consumers are done with the event, which shows that its tenant's calls return. */
     default boolean isDelivered() {
         return false;
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps one store's outage from taking a channel's threads from the other stores. Thread-safe.
  *
- * <p>When a call is slow or has met an outage, its store is in doubt, and the store's jobs may not start. One probe at a time, on a
- * spare thread, finds out when they can go on.
+ * <p>When a call is slow or has failed with an outage, the jobs of its store are held back. One probe at a time checks
+ * the store, on a spare thread, and releases the jobs once the store is available.
  */
 public final class StoreGate implements JobGate {
 
@@ -33,12 +33,15 @@ public final class StoreGate implements JobGate {
     public interface Task extends DeliveryJob.Task {
         StoreAffinity affinity();
 
-        /** Makes the next run set the event aside without a call, if its source can keep it outside the scheduler. */
+        /**
+         * Makes the next run postpone the event without a call. Returns false if the event has no row in which it could
+         * wait.
+         */
         default boolean postpone(TenantException reason) {
             return false;
         }
 
-        /** A batch has the events of one tenant. */
+        /** Returns the event's tenant, since only events of the same tenant share a batch. */
         @Override
         default @Nullable String batchKey() {
             return affinity().tenant();
@@ -49,13 +52,19 @@ public final class StoreGate implements JobGate {
     private final LogLimiter limiter;
     private final Predicate<String> forgetIfRetired;
 
-    /** The names of the stores that are in doubt. */
+    /** The names of the stores that may be unavailable, because a call was slow or has failed with an outage. */
     private final Set<String> doubted = ConcurrentHashMap.newKeySet();
 
-    /** Those of them that have had a job refused, and so have a probe, each with the tenants of those jobs. */
+    /**
+     * The stores that are being probed because one of their jobs was held back, each with the tenants of those jobs.
+     */
     private final Map<String, Set<String>> probed = new ConcurrentHashMap<>();
 
-    /** {@code forgetIfRetired} tells whether a tenant has left, so that its events no longer depend on a store. */
+    /**
+     * Creates the gate for one channel.
+     *
+     * @param forgetIfRetired returns whether a tenant is retired, so that its events no longer wait for a store
+     */
     public StoreGate(ConsumerSettings settings, LongSupplier nanoClock, Predicate<String> forgetIfRetired) {
         this.settings = settings;
         this.limiter = new LogLimiter(nanoClock);
@@ -116,7 +125,7 @@ public final class StoreGate implements JobGate {
         return task instanceof Task ofStore ? ofStore.affinity().store() : null;
     }
 
-    /** Runs until the jobs of one store can go on. */
+    /** Checks one store at growing intervals, and releases its jobs once it is available or has been removed. */
     private final class Probe implements DeliveryJob.Task {
         private final StoreHandle store;
         private final Set<String> tenants;
@@ -153,7 +162,10 @@ public final class StoreGate implements JobGate {
             return next;
         }
 
-        /** The events of a store that was removed go on too, and then fail for that reason. */
+        /**
+         * Whether the store is available again, or has been removed. The events of a removed store are released too,
+         * and then fail for that reason.
+         */
         private boolean isBackOrGone() {
             try {
                 return !store.listed().getAsBoolean() || store.available().getAsBoolean();

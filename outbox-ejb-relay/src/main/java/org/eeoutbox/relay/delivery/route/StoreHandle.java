@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.Parking;
 
 /**
- * What deliveries need of a store.
+ * A store's name, parking and availability, as deliveries use them.
  *
  * @param available probes its database, and may block
- * @param listed whether the application still has it
+ * @param listed whether the application still lists the store
  */
 public record StoreHandle(String name, Supplier<Parking> parking, BooleanSupplier available, BooleanSupplier listed) {
 
@@ -16,7 +16,7 @@ public record StoreHandle(String name, Supplier<Parking> parking, BooleanSupplie
         return name.equals(other.name);
     }
 
-    /** Whether it is listed and available, so that a call's failure is the event's fault. May block. */
+    /** Whether the store is still listed and available, so that a call's failure is the event's fault. May block. */
     public boolean isUsable() {
         return listed.getAsBoolean() && available.getAsBoolean();
     }

@@ -34,9 +34,9 @@ public final class TenantGate implements JobGate {
 
     private enum Answer {
         START,
-        /** Until a running call ends or becomes slow. */
+        /** The job is held back until a running call ends or becomes slow. */
         WAIT,
-        /** Until slow calls return, which may be never. */
+        /** The tenant gets no further thread until slow calls return, which may be never. */
         AT_LIMIT
     }
 
@@ -68,13 +68,23 @@ public final class TenantGate implements JobGate {
     /** The tenants that have had an event delivered while others were slow. */
     private final Set<Object> healthy = new HashSet<>();
 
-    /** The owners of refused jobs, each with a way to have those asked about again. */
+    /**
+     * The tenants and probes whose jobs are held back, each with the job source through which those jobs are checked
+     * again.
+     */
     private final Map<Object, JobSource> refused = new HashMap<>();
 
-    /** Those of them whose jobs have been offered to be set aside. What remains of these waits in memory. */
+    /**
+     * The tenants at their limit whose jobs have already had the chance to be postponed in the database. Their
+     * remaining jobs wait in memory.
+     */
     private final Set<Object> atLimit = new HashSet<>();
 
-    /** A job must pass {@code stores} first. */
+    /**
+     * Creates the gate for one channel.
+     *
+     * @param stores the gate that a job must pass before this one
+     */
     public TenantGate(JobGate stores, ConsumerSettings settings, int concurrency, LongSupplier nanoClock) {
         this.stores = stores;
         this.settings = settings;
@@ -102,7 +112,10 @@ public final class TenantGate implements JobGate {
         return false;
     }
 
-    /** A job without a tenant calls no consumer, and one that is already running only reports its timeout. A probe can hang. */
+    /**
+     * Whether a job may start regardless of the limits. A job without a tenant calls no consumer, and one that is
+     * already running only reports its timeout. A store's probe can hang, and is not exempt.
+     */
     private boolean cannotHang(DeliveryJob.Task task, Object owner) {
         return (owner.equals(task) && !task.needsSpareThread()) || count(run -> run.task.equals(task)) > 0;
     }
@@ -140,7 +153,10 @@ public final class TenantGate implements JobGate {
         return running.stream().filter(which).count();
     }
 
-    /** A row that stayed in the scheduler would keep its place in the relay's window, which the other tenants of its store need. */
+    /**
+     * Postpones the event of a tenant that is at its limit, and returns whether that is possible. A row that stayed in
+     * the scheduler would count against the relay's in-flight limit, which the store's other tenants share.
+     */
     private boolean postpone(DeliveryJob.Task task, String tenant) {
         ConsumerLog.TENANT_CROWDED.limited(
                 limiter,
@@ -166,7 +182,10 @@ public final class TenantGate implements JobGate {
         update();
     }
 
-    /** Such a run must not count against its tenant, whose other consumers still have to be called. */
+    /**
+     * Stops counting a job against its tenant once it runs on a dedicated thread, since the tenant's other consumers
+     * still have to be called.
+     */
     @Override
     public void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {
         stores.movedToDedicatedThread(task, wasSlow);
@@ -196,7 +215,7 @@ public final class TenantGate implements JobGate {
         }
     }
 
-    /** Releases the refused jobs that now get another answer than to wait. */
+    /** Recomputes which tenants are slow, and releases the held-back jobs that can now start or be postponed. */
     private void update() {
         slow.clear();
         running.stream().filter(run -> run.slow && run.owner instanceof String).forEach(run -> slow.add(run.owner));

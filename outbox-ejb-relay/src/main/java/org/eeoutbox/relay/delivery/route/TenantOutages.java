@@ -16,10 +16,16 @@ import org.eeoutbox.relay.consumer.TenantException;
  */
 final class TenantOutages {
 
-    /** While the catalogue is down, any name that a producer sends gets an entry. */
+    /**
+     * The maximum number of outages to track. While the application's {@code Tenants} bean fails, any name that a
+     * producer sends gets an entry.
+     */
     private static final int MAX_TENANTS = 10_000;
 
-    /** Without {@code needsProbe}, it ends when the catalogue answers. */
+    /**
+     * One tenant's outage. It ends when the {@code Tenants} bean works again and, with {@code needsProbe}, the tenant
+     * also gets a connection.
+     */
     private record Outage(long since, TenantException reason, boolean needsProbe, AtomicLong probedAt) {}
 
     private final Map<String, Outage> outages = new ConcurrentHashMap<>();
@@ -53,7 +59,10 @@ final class TenantOutages {
                 message, outage.reason().getCause(), Duration.ofNanos(clock.getAsLong() - outage.since()));
     }
 
-    /** Call it once the catalogue has answered. Throws if the tenant is still unavailable. May block in the probe. */
+    /**
+     * Ends a tenant's outage, or throws if the tenant is still unavailable. To be called after the {@code Tenants} bean
+     * has accepted the tenant. May block in the probe.
+     */
     void requireOver(String tenant, BooleanSupplier probe) {
         Outage outage = outages.get(tenant);
         if (outage == null) {
@@ -73,7 +82,7 @@ final class TenantOutages {
         return now - last >= probePause && outage.probedAt().compareAndSet(last, now);
     }
 
-    /** The tenant is unknown or retired. */
+    /** Discards the outage of a tenant that has turned out to be unknown or retired. */
     void forget(String tenant) {
         outages.remove(tenant);
     }

@@ -1,13 +1,16 @@
 package org.eeoutbox.relay.delivery.route;
 
-/** What an event's tenant is at one delivery. Only an active one is entered. */
+/** The state of an event's tenant at the time of a delivery. Consumers are called only for an active tenant. */
 public enum TenantState {
-    /** Also for an application without tenants. */
+    /** The tenant exists and is available, or the application has no tenants. */
     ACTIVE,
-    /** Its login or the application's catalogue fails. Its events wait, and use no attempts. */
+    /**
+     * The tenant's database login or the application's {@code Tenants} bean fails. The tenant's events wait, and use no
+     * attempts.
+     */
     UNAVAILABLE,
-    /** The application says that it has left. Its events are dropped. */
+    /** The application has retired the tenant, so its events are dropped. */
     RETIRED,
-    /** The event names none, or one that does not exist. It fails, and is kept. */
+    /** The event names no tenant, or one that does not exist. Its delivery fails, and the event is not dropped. */
     UNKNOWN
 }
