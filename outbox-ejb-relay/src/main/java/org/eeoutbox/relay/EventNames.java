@@ -31,7 +31,10 @@ public record EventNames(boolean withAggregate) {
         return new EventNames(config.get(Setting.LOG_AGGREGATE_ID).flag());
     }
 
-    /** Such as {@code 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (order.placed, sequence 3)}. */
+    /**
+     * Describes a received event for the log, such as {@code 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (order.placed,
+     * sequence 3)}.
+     */
     public String of(EventMetadata event) {
         return name(
                 event.attribute("id").orElse("without id"),
@@ -40,7 +43,7 @@ public record EventNames(boolean withAggregate) {
                 event.aggregateId());
     }
 
-    /** The same for a row of any channel. */
+    /** Describes a stored event for the log. A parked copy is shown with its original's id and sequence. */
     public String of(OutboxEvent row) {
         OutboxMessage message = row.message();
         Map<String, String> headers = message.headers();

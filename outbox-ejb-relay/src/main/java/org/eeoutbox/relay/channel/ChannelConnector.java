@@ -60,7 +60,7 @@ final class ChannelConnector {
                 isolated ? () -> {} : () -> close(() -> handle().get())));
     }
 
-    /** Empty if the connector is not SmallRye's, or fails. */
+    /** Reconnects the channel and returns the new sink. Empty if the connector is not SmallRye's, or fails. */
     Optional<Sink> next() {
         return attempt("reconnect", () -> direct != null || (control == null && find().isEmpty()) ? null : connect());
     }

@@ -69,7 +69,7 @@ record ChannelPlan(
                 .isPresent();
     }
 
-    /** Empty unless this node's relay publishes the channel to a broker. */
+    /** Returns the channel's broker settings; empty unless this node's relay publishes the channel to a broker. */
     Optional<ChannelSettings> broker() {
         return outgoing.flatMap(Outgoing::settings);
     }

@@ -28,7 +28,10 @@ record MessagingSupport(
     static final MessagingSupport KIT_WITH_MESSAGING =
             new MessagingSupport(true, true, Set.of(), Set.of(), false, false);
 
-    /** The same, for an application whose server may leave it to the outbox to call all consumers of its own connectors. */
+    /**
+     * The test kit replaces every connector, for an application whose server may let the outbox call all consumers of
+     * the outbox's own connectors.
+     */
     static final MessagingSupport KIT = new MessagingSupport(
             true, true, Set.of(), Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq"), false, false);
 

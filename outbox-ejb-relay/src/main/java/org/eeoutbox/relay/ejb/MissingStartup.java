@@ -53,7 +53,10 @@ class MissingStartup implements EventContext<Startup>, EventMetadata {
         started.set(true);
     }
 
-    /** It is too late to fail the deployment, so a check that fails is logged. */
+    /**
+     * Notifies the outbox's startup observers if the container has not done so in time. Failures are only logged, since
+     * it is too late to fail the deployment.
+     */
     void replaceIfOverdue(long now) {
         if (initializedAt.isEmpty() || now - initializedAt.getAsLong() < TIMEOUT_NANOS || started.getAndSet(true)) {
             return;

@@ -172,7 +172,7 @@ public class RunningNode implements RelayStatus {
         node.ifPresent(running -> running.poll(store));
     }
 
-    /** Empty until the node has started. */
+    /** Returns the node's status; empty until the node has started. */
     public Optional<NodeStatus> status() {
         return node.map(Node::status);
     }

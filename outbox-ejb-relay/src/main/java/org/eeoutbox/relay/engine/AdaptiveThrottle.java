@@ -51,7 +51,10 @@ public final class AdaptiveThrottle {
         this.window = new CommitWindow(nanoClock.getAsLong());
     }
 
-    /** A transaction of the application has committed so many events. Cheap enough for its thread. */
+    /**
+     * Records that a transaction of the application has committed {@code events} events. Cheap enough to run on the
+     * application's thread.
+     */
     public synchronized void committed(long commitNanos, int events) {
         advance(clock.getAsLong());
         window.add(commitNanos, events);

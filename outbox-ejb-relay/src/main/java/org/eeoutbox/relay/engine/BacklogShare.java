@@ -42,7 +42,10 @@ public final class BacklogShare {
         return ownCommits.sum();
     }
 
-    /** The pause that makes so much work this share of the time. */
+    /**
+     * Returns how long to pause after {@code workNanos} of work, so that the work takes only the configured share of
+     * the time.
+     */
     long pauseAfter(long workNanos) {
         return workNanos * (ALL - percent) / percent;
     }

@@ -16,7 +16,7 @@ public interface BrokerDestination extends Destination {
     /** Begins to send one event. */
     CompletionStage<Void> publish(OutboxEvent event);
 
-    /** The same for an intended duplicate, which the broker must not drop. */
+    /** Begins to send a replayed event, which the broker must not drop as a duplicate. */
     default CompletionStage<Void> replay(OutboxEvent event) {
         return publish(event);
     }

@@ -30,7 +30,7 @@ final class ClaimTransaction implements AutoCloseable {
         this.relay = relay;
     }
 
-    /** Empty if another relay holds the shard. */
+    /** Claims a batch's shard within this transaction. Empty if another relay holds the shard's lock. */
     Optional<Claim> claim(Batch batch, Limits limits) {
         Optional<Claim> claim = open.isEmpty()
                 ? relay.store().claim(batch.shard.id, limits)

@@ -64,7 +64,9 @@ public record Destinations(
         return new Destinations(channel -> destination, List.of(), event -> Optional.empty());
     }
 
-    /** The same with a further reason to keep events, which comes before the others. */
+    /**
+     * Returns these destinations with a further check that can leave an event unpublished. The new check runs first.
+     */
     public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
         return new Destinations(
                 byChannel,

@@ -48,15 +48,15 @@ public sealed interface SendResult {
 
         /** What the failure means for the row. */
         public enum Kind {
-            /** It uses an attempt. */
+            /** The failure uses one of the event's attempts. */
             ATTEMPT,
-            /** It is only postponed, since nothing is wrong with the event or the channel. */
+            /** The event is postponed without using an attempt, since nothing is wrong with it or its channel. */
             WAIT,
-            /** The same, because its consumer's circuit breaker is open. */
+            /** The event is postponed without using an attempt, because its consumer's circuit breaker is open. */
             CIRCUIT_OPEN,
-            /** The same, because the call has stood for the direct call of a diverted event. */
+            /** A diverted event's first call has failed. The event is postponed without using an attempt. */
             FIRST_CALL,
-            /** It stays as it is, and the channel pauses. */
+            /** An outage has caused the failure. The event's row stays unchanged, and the channel backs off. */
             OUTAGE
         }
 
@@ -78,7 +78,7 @@ public sealed interface SendResult {
             return consumer.filter(name -> !name.equals(receiver)).isPresent();
         }
 
-        /** The same decision, with a delay that is longer by some time. */
+        /** Returns a copy of this result whose retry delay is longer by {@code time}. */
         public Decided delayedBy(Duration time) {
             return new Decided(kind, receiver, cause, retryAfter.map(time::plus), consumer);
         }

@@ -48,7 +48,10 @@ public final class StackTrace {
 
     private StackTrace() {}
 
-    /** Empty for the report of an earlier failure whose trace is not known. */
+    /**
+     * Formats a failure's stack trace. For an exception that reports an earlier failure, returns the recorded trace, if
+     * there is one.
+     */
     static Optional<String> of(Throwable failure) {
         for (Throwable suppressed : failure.getSuppressed()) {
             if (suppressed instanceof Recorded recorded) {
@@ -92,7 +95,7 @@ public final class StackTrace {
         return text.toString().stripTrailing();
     }
 
-    /** It ends before an exception that it has already, or that cannot name its cause. */
+    /** Lists a failure and its causes. Stops at a cycle, or when {@code getCause()} throws. */
     private static List<Throwable> chain(Throwable failure) {
         List<Throwable> chain = new ArrayList<>();
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -55,7 +55,10 @@ public record BacklogDetails(
         };
     }
 
-    /** Empty if the channel keeps up. A consumer's own channel is empty while it starves, so it names the one that it consumes. */
+    /**
+     * Describes a channel's backlog; empty if the channel keeps up. For a parking channel it also describes the
+     * consumed channel, since a consumer that gets no events has none parked.
+     */
     Optional<String> describe(String channel, ChannelStates states) {
         List<String> parts = delays(channel, states);
         ParkingChannel parked = ParkingChannel.parse(channel).orElse(null);

@@ -20,7 +20,7 @@ final class BrokerClock {
         this.nanoClock = nanoClock;
     }
 
-    /** Null leaves the timestamp to the producer. */
+    /** Returns the broker's estimated time for a record, or null to let the producer set the timestamp. */
     @Nullable
     Long timestamp() {
         Long offset = offsetMillis;

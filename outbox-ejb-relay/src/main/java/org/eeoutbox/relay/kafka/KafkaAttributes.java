@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class KafkaAttributes {
 
-    /** Those that name a class or a bean, which Kafka or SmallRye hands all properties to. */
+    /** Matches the attributes that name a class or a bean to which Kafka or SmallRye passes all properties. */
     private static final Pattern PLUG_IN = Pattern.compile(".*(class|classes|serializer|reporters|providers"
             + "|assignment\\.strategy|handler|bean|configuration|listener\\.name|state.store)");
 

@@ -54,7 +54,7 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
         return SECURITY.matcher(attribute).find() ? Kind.SECURITY : Kind.SETTING;
     }
 
-    /** Empty if the attribute at the key's end is read or may be. */
+    /** Reports a key whose attribute the connector ignores. Empty if the attribute is read, or may be. */
     Optional<IgnoredKey> check(ConfigKey key, ConfigKey end) {
         if (read.stream().anyMatch(end::matches)) {
             return Optional.empty();

@@ -75,7 +75,7 @@ public final class KeyAudit {
     private final ConfigKeys all;
     private final Set<String> channels;
 
-    /** Those that are meant for Reactive Messaging and have a value in the active profile. */
+    /** The keys that are meant for Reactive Messaging and have a value in the active profile. */
     private final List<ConfigKey> keys;
 
     /** What the application's own files set, in any profile. */
@@ -341,7 +341,10 @@ public final class KeyAudit {
         return Optional.of(new IgnoredKey(key, Kind.SETTING, advice));
     }
 
-    /** It may be another application's, so only a connector of the outbox is reported, and none of its attributes. */
+    /**
+     * Adds a rule for a configured channel that the application does not use. The channel may be another application's,
+     * so only a connector of the outbox is reported, and none of its attributes.
+     */
     private void addIfUnusedChannel(ConfigKey key) {
         if (!isConnectorKey(key) || rules.keySet().stream().anyMatch(key.head()::is)) {
             return;

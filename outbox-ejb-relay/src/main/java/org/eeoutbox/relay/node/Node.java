@@ -41,7 +41,7 @@ public final class Node {
     private final StoreRuntime runtime;
     private final StoreRunner stores;
 
-    /** Empty on a node that only stores events. */
+    /** The node's relays; empty on a node that only stores events. */
     private final Optional<Publishing> publishing;
 
     /** Decides when to poll next: the outbox table, or an external reader's slot. */

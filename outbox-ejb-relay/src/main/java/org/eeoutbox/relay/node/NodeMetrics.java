@@ -47,7 +47,10 @@ final class NodeMetrics {
                 meter, engine.consumers(), engine::slowCalls, System::nanoTime, InstantSource.system()));
     }
 
-    /** Empty if the server has no backend, or the backend fails. Neither keeps the node from running. */
+    /**
+     * Registers the node's metrics. Empty if the server has no metrics backend or the backend fails, neither of which
+     * stops the node.
+     */
     static Optional<NodeMetrics> export(
             NodeParts parts,
             StoreRunner stores,

@@ -37,7 +37,7 @@ public interface NodeParts {
     /** Counts the default store's events; empty if that store cannot. */
     Optional<Backlog> backlog();
 
-    /** Empty unless the application has tenants. */
+    /** Returns the tenants' stores; empty unless the application has tenants. */
     Optional<Stores> tenantStores();
 
     /** The default store and any others; empty without outbox-jpa. */

@@ -182,7 +182,7 @@ final class Publishing {
                 settings.heartbeat());
     }
 
-    /** Such as "channels 'orders' and the parked events of 'billing', 'shipping'". */
+    /** Lists channels for the log, such as "channels 'orders' and the parked events of 'billing', 'shipping'". */
     private static String served(Set<String> all) {
         Set<String> channels = new TreeSet<>();
         Set<String> consumers = new TreeSet<>();
@@ -220,7 +220,7 @@ final class Publishing {
         return plan.channels();
     }
 
-    /** Those of the default store. */
+    /** Returns the default store's backlog figures. */
     Figures figures() {
         return figures;
     }

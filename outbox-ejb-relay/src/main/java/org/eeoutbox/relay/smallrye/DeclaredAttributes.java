@@ -14,7 +14,9 @@ public final class DeclaredAttributes {
 
     private DeclaredAttributes() {}
 
-    /** Empty if the server hides the connector's class from the application. */
+    /**
+     * Reads a connector's declared attributes. Empty if the server hides the connector's class from the application.
+     */
     public static Optional<KnownAttributes> of(String connectorClass) {
         try {
             Class<?> connector = Class.forName(connectorClass, false, ApplicationLoader.of(DeclaredAttributes.class));

@@ -63,7 +63,9 @@ final class SupervisedStore {
         return relay;
     }
 
-    /** Its figures and channel states mean nothing while the store fails. */
+    /**
+     * Returns the store's relay unless the store is failing, when the relay's figures and channel states mean nothing.
+     */
     Optional<StoreRelay> workingRelay() {
         return relay.filter(each -> condition.status().state() == State.AVAILABLE
                 && each.claimFailure().isEmpty());

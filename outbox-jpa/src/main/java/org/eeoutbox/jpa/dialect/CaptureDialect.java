@@ -67,7 +67,8 @@ public interface CaptureDialect {
     }
 
     /**
-     * The same statement for a provider that binds each column once. Only for a dialect that has that statement.
+     * Returns the insert that also advances the aggregate's counter, for a provider that binds each column once.
+     * Supported only by a dialect that can do both in one statement.
      *
      * @param parameters the columns in the order in which they are bound
      */

@@ -122,7 +122,10 @@ public class ClaimReader {
                 shard.shard());
     }
 
-    /** Empty if the database does not count its clients' transactions for everyone to read. */
+    /**
+     * Reads the database's activity counters. Empty if it does not count its clients' transactions for everyone to
+     * read.
+     */
     public Optional<Counters> counters(Sql sql) throws SQLException {
         return Optional.empty();
     }

@@ -33,7 +33,10 @@ public interface Diagnostics {
         return true;
     }
 
-    /** The same for one column. */
+    /**
+     * Whether the session has a privilege on one column that roles.sql grants. The default suits a database without
+     * that script.
+     */
     default boolean isGranted(Sql sql, String privilege, String table, String column) throws SQLException {
         return true;
     }

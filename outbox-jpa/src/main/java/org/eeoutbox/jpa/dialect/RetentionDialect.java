@@ -68,7 +68,7 @@ public interface RetentionDialect {
         return (retention, before, archiver) -> List.of("outbox_published");
     }
 
-    /** Empty if the database cannot report what an external reader has acked. */
+    /** Returns a tracker of what an external reader has acked; empty if the database cannot report that. */
     default Optional<ReaderProgress> readerProgress(
             Runner runner, String slot, String publication, Sql.Work<Boolean> history, LongSupplier nanoClock) {
         return Optional.empty();

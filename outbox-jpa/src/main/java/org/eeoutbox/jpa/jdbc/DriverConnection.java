@@ -15,7 +15,10 @@ final class DriverConnection {
 
     private DriverConnection() {}
 
-    /** Empty if the pool is Open Liberty's, and its private field is not where it is expected. */
+    /**
+     * Returns the driver's connection behind a pooled one. Empty if the pool is Open Liberty's, and its private field
+     * is not found.
+     */
     static Optional<Connection> of(Connection pooled) {
         Connection unwrapped = unwrap(pooled);
         if (!unwrapped.getClass().getName().startsWith("com.ibm.ws.rsadapter.")) {

@@ -80,7 +80,10 @@ public interface Syntax {
         return selectForUpdate(rows) + " SKIP LOCKED";
     }
 
-    /** The same for some columns of the first rows, which are given with their ORDER BY. */
+    /**
+     * Builds a query that locks and reads up to {@code limit} rows, skipping those that are already locked. {@code
+     * rows} has the table, the WHERE clause and the ORDER BY.
+     */
     default String selectSkipLocked(String columns, String rows, int limit) {
         return "SELECT " + columns + " FROM " + rows + limit(limit) + " FOR UPDATE SKIP LOCKED";
     }
@@ -112,7 +115,9 @@ public interface Syntax {
         return false;
     }
 
-    /** Those of some code points above ASCII that the database or this connection cannot store. Runs in a transaction. */
+    /**
+     * Returns the given non-ASCII code points that the database or this connection cannot store. Runs in a transaction.
+     */
     default Set<Integer> lacking(Sql sql, Set<Integer> characters) throws SQLException {
         return Set.of();
     }

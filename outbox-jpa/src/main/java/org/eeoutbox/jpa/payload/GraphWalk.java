@@ -192,7 +192,10 @@ final class GraphWalk {
         return value instanceof Optional<?> optional ? optional.stream().toList() : List.of();
     }
 
-    /** Null if a getter throws: the serializer then either fails too, or does not call it. */
+    /**
+     * Reads a field or calls a getter. Returns null if the getter throws, since the serializer then either fails too or
+     * does not call it.
+     */
     static @Nullable Object read(AccessibleObject member, Object owner) {
         try {
             return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);

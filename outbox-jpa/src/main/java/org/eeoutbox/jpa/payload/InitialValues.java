@@ -76,7 +76,10 @@ final class InitialValues {
         return candidates;
     }
 
-    /** Null if a consumer does not create it this way, or cannot. */
+    /**
+     * Creates an instance with the no-argument constructor. Null if a consumer would use a creator instead, or if the
+     * constructor cannot be called.
+     */
     private @Nullable Object create() {
         try {
             Constructor<?> constructor = type.getDeclaredConstructor();

@@ -85,7 +85,7 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
                                 || property.getter.getReturnType().isAssignableFrom(field.getType())));
     }
 
-    /** Also one that the application has told JSON-B not to call. */
+    /** Whether a property has a setter, including one that is marked {@code @JsonbTransient}. */
     private static boolean hasSetter(Class<?> type, Property property) {
         return Stream.of(type.getMethods())
                 .filter(method -> method.getName().startsWith("set") && method.getParameterCount() == 1)

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The members through which an object of one class leads to other objects. Not changed after its construction. */
 final class Shape {
 
-    /** Their internals hold schemas, sessions and class loaders rather than an event's data. */
+    /** Matches library classes whose internals hold schemas, sessions and class loaders rather than an event's data. */
     private static final Pattern LIBRARY = Pattern.compile(
             "(java|javax|jakarta|jdk|sun|com\\.sun|groovy\\.lang"
                     + "|com\\.google\\.protobuf|org\\.(apache\\.(avro|johnzon)|hibernate|jboss\\.weld|eclipse\\.(persistence|parsson)))\\..*");
@@ -39,7 +39,10 @@ final class Shape {
     /** The types by which JSON-B reads the written members, unless a deserializer does. */
     final IdentityHashMap<AccessibleObject, Declared> declared = new IdentityHashMap<>();
 
-    /** Null for an enum, a collection or a map. */
+    /**
+     * Finds the properties that are fired as null but arrive with an initial value. Null for an enum, a collection or a
+     * map.
+     */
     @Nullable
     InitialValues initialValues;
 
@@ -49,7 +52,7 @@ final class Shape {
     /** What an unknown serializer may write. */
     final List<AccessibleObject> reachable = new ArrayList<>();
 
-    /** Their type arguments name the classes that are written instead. */
+    /** The JSON-B adapters in use, whose type arguments name the classes that are written instead. */
     final List<Class<?>> adapters = new ArrayList<>();
 
     /** The text components of a record. JSON-B writes the field, also if the accessor masks it. */

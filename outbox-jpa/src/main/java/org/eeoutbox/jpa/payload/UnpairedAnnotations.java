@@ -45,7 +45,7 @@ final class UnpairedAnnotations {
         return warnings;
     }
 
-    /** Those of the interfaces' methods count too. */
+    /** Returns a getter's annotations, including those of its declarations in superclasses and interfaces. */
     private static List<Annotation> annotations(Class<?> type, Method getter) {
         return EventClasses.hierarchy(type).stream()
                 .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))

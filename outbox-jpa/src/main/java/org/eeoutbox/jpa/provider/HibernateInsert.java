@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record HibernateInsert(HibernateInserts hibernate, InsertText insert) implements EntityMapping {
 
-    /** Empty if Hibernate keeps its own statement. */
+    /** Replaces Hibernate's INSERT for events with the outbox's own. Empty if Hibernate keeps its statement. */
     static Optional<EntityMapping> install(Object session, Schema schema) {
         if (!schema.names().areDefault()
                 || schema.dialect().insertDrawingSequence(column -> column).isEmpty()) {

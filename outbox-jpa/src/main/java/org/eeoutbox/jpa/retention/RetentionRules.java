@@ -33,7 +33,10 @@ public record RetentionRules(List<RetentionRule> all, Instant now) {
         return new RetentionRules(RuleTable.read(sql), sql.now());
     }
 
-    /** The same with an application's current settings in place of its recorded ones. Its archive keeps its progress. */
+    /**
+     * Returns these rules with an application's current settings in place of its recorded ones. The progress of its
+     * archive is preserved.
+     */
     RetentionRules with(Application application) {
         List<RetentionRule> rules = new ArrayList<>(all);
         rules.removeIf(rule -> rule.application().equals(application.name()));

@@ -33,7 +33,7 @@ public final class RuleTable {
     /** Covers inbox sequences, which outlive their keys by a day, and the sessions' time zones. */
     private static final Duration GRACE = Duration.ofDays(3);
 
-    /** After so long, a stopped application that kept its counters forever counts as retired. */
+    /** The time after which a stopped application that kept its counters forever counts as retired. */
     private static final Duration RETIRED = Duration.ofDays(30);
 
     private RuleTable() {}

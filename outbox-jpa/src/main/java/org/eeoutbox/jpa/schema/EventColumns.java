@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /** The columns that all event tables share. */
 public final class EventColumns {
 
-    /** In the order of the DDL scripts. */
+    /** The columns of an event, in the order of the DDL scripts. */
     public static final List<String> NAMES = List.of(
             "channel",
             "shard",
@@ -27,10 +27,10 @@ public final class EventColumns {
 
     public static final String ALL = String.join(", ", NAMES);
 
-    /** The same, of a table with the alias {@code e}. */
+    /** The select list of all event columns, for a table with the alias {@code e}. */
     public static final String OF_E = select(column -> "e." + column);
 
-    /** Those that capture writes and the entity maps. */
+    /** The columns that capture writes and the entity maps. */
     public static final String CAPTURED = "channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
             + " content_type, occurred_at, headers, payload, sequence";
 

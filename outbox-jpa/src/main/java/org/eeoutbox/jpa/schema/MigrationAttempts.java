@@ -28,7 +28,7 @@ public record MigrationAttempts(Connection connection, SchemaDialect dialect) {
     /**
      * Runs and commits the work.
      *
-     * @param retry whether to go on after so many attempts have found a table in use
+     * @param retry gets the number of attempts that have found a table in use, and returns whether to try again
      */
     public <T> T run(Sql.Work<T> work, IntPredicate retry) throws SQLException {
         for (int failed = 0; ; failed++) {

@@ -29,7 +29,10 @@ final class WarConfiguration {
                         + ". Move the file into a jar in the EAR's lib directory, or into an EJB jar.");
     }
 
-    /** The same for another module, which may configure channels of its own. */
+    /**
+     * Describes the first outbox setting in another module's configuration file that the outbox does not see. Ignores
+     * the channels of other connectors, which may be that module's own.
+     */
     static Optional<String> problem(ClassLoader module, ClassLoader host) {
         return ignored(
                         module,

@@ -101,7 +101,7 @@ public final class TextMember {
         return Members.type(path.get(path.size() - 1));
     }
 
-    /** Null if the member or the content of a value object is null. */
+    /** Reads this member of an event as text. Null if the member or the content of a value object is null. */
     @Nullable
     public String read(Object event, String purpose) {
         return read(path, event, purpose);

@@ -29,7 +29,10 @@ final class HistoryPartitions implements RetentionDialect.HistoryTables {
     private static final int AHEAD = 3;
     private static final int LONGEST_STANDSTILL_MILLIS = 2_000;
 
-    /** After so many turns in a row, about an hour, a partition that is always in use is emptied row by row. */
+    /**
+     * The number of consecutive retention runs, about an hour's worth, after which a partition that is always in use is
+     * emptied row by row.
+     */
     private static final int PATIENCE = 60;
 
     /** Attaching a partition scans the default one, under a lock that settlements into it wait for. */

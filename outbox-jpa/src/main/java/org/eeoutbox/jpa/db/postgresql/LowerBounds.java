@@ -40,7 +40,10 @@ final class LowerBounds {
     /** The most of the time that looks may take: each takes longer the more locks there are in the whole server. */
     private static final double LOOKING = 0.05;
 
-    /** So much longer than the shortest one a look may take: then the next slices are smaller, and otherwise larger. */
+    /**
+     * How much longer than the fastest poll a poll may take before the next slices are made smaller. Otherwise they
+     * grow.
+     */
     private static final long SLOW_NANOS = 10_000_000;
 
     private static final long LEAST_SLICE = 1_000;
@@ -181,8 +184,8 @@ final class LowerBounds {
     }
 
     /**
-     * The look has taken so long, and has found events below the bounds of some shards. Those that it has seen to the
-     * beginning rest until it has come so far with all.
+     * Records a poll's duration, and lowers the bounds of the shards in which it has found events below them. A shard
+     * that has been searched to its beginning is not searched again until all shards have been.
      */
     synchronized void seen(List<Slice> slices, Set<ShardId> below, long nanos) {
         for (Slice each : slices) {

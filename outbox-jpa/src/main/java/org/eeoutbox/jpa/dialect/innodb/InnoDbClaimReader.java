@@ -20,7 +20,7 @@ final class InnoDbClaimReader extends ClaimReader {
 
     private static final String WAITING = " FROM outbox_waiting x FORCE INDEX (outbox_waiting_due) WHERE ";
 
-    /** So many index entries of a shard are cheaper to skip than another statement is. */
+    /** The number of a shard's index entries up to which skipping them is cheaper than another statement. */
     private static final int FEW_BLOCKED = 100;
 
     private static final int PROBES_PER_STATEMENT = 50;

@@ -31,7 +31,10 @@ final class AggregateScope implements ErasureScope {
     private final QualifiedId id;
     private final AggregateRows own;
 
-    /** Its own channel comes first, so that none of its events is parked after the copies are gone. */
+    /**
+     * The aggregate's rows on each channel. The original channel comes first, so that no event is parked after the
+     * copies have been erased.
+     */
     private final List<AggregateRows> channels = new ArrayList<>();
 
     /** The channels of other channels' copies on which the same type and id occur. */

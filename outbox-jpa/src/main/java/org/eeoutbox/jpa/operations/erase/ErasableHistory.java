@@ -27,7 +27,10 @@ record ErasableHistory(List<String> tables, Optional<String> gap) {
             "DELETE FROM outbox_inbox_sequence",
             "UPDATE outbox_audit SET aggregateid = NULL, reason = '', detail = NULL");
 
-    /** Also checks the privileges that every erasure needs, so that none stops half-way for lack of one. */
+    /**
+     * Finds the history tables from which an operator may erase. Also checks the privileges that every erasure needs,
+     * so that none stops half-way.
+     */
     static ErasableHistory of(Operator operator) {
         operator.run(
                 "check the privileges for erasure",

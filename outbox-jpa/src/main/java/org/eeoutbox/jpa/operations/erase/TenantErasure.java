@@ -179,7 +179,11 @@ final class TenantErasure implements ErasureScope {
                                 session.sql().update("DELETE FROM " + INBOX + SequenceKey.WHERE, key.parameters())));
     }
 
-    /** Repeats a query over so many tables for as long as it fills a page, of which the action erases something. */
+    /**
+     * Repeats a query while it returns a full page and the action erases something.
+     *
+     * @param tables the number of tables in the query, each of which has one parameter for the tenant
+     */
     private <K> void pages(String query, int tables, Sql.Mapper<K> mapper, Consumer<List<K>> action) {
         Object[] parameters =
                 Collections.nCopies(tables, TenantRows.idsOf(tenant)).toArray();

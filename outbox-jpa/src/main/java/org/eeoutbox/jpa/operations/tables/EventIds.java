@@ -16,7 +16,7 @@ public final class EventIds {
 
     private EventIds() {}
 
-    /** Empty for another producer's id that is no UUID. */
+    /** Parses an event id; empty for another producer's id that is not a UUID. */
     public static Optional<UUID> parse(String text) {
         return Optional.of(text).filter(UUID_TEXT.asMatchPredicate()).map(UUID::fromString);
     }

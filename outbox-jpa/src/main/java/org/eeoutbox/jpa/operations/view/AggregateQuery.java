@@ -141,7 +141,9 @@ public final class AggregateQuery {
         return new EventDescriber(lookup, owned(), context).describe(wanted);
     }
 
-    /** The same without their consumers. */
+    /**
+     * Returns the stored facts of the events with this id, however old they are, without describing their consumers.
+     */
     List<EventFacts> facts(String id) throws SQLException {
         return read(NEIGHBOURS, Optional.of(id)).events().stream()
                 .filter(event -> isNamed(event, id))

@@ -94,7 +94,10 @@ record ChannelFacts(
                 && age().compareTo(OverviewQuery.MAX_LAG) > 0;
     }
 
-    /** Such a failure uses no attempt, so its event never reaches the quarantine. */
+    /**
+     * Returns the old events that wait after an {@link OutboxStoreException}, or null. Such a failure uses no attempt,
+     * so these events never reach the quarantine.
+     */
     @Nullable
     Events failedByTables() {
         Events events = waiting(OutboxStoreException.class.getSimpleName());

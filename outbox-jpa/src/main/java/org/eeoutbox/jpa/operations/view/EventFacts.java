@@ -172,7 +172,7 @@ final class EventFacts {
                 .or(() -> origin().map(Origin::sequence));
     }
 
-    /** Its source and sequence, as its copies have recorded them. */
+    /** Returns the event's source and sequence, as its parked copies or the audit have recorded them. */
     Optional<Origin> origin() {
         return first(copies().stream(), LinkedRow::origin)
                 .map((Position position) -> new Origin(SkippedCopies.source(position), position.sequence()))

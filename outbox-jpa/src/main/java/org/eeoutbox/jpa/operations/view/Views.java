@@ -34,7 +34,7 @@ public final class Views {
             List<String> notes)
             implements AggregateView {
 
-        /** The same view with one more note. */
+        /** Returns a copy of an aggregate's view with one more note. */
         public static Aggregate withNote(AggregateView view, String note) {
             List<String> notes =
                     Stream.concat(view.notes().stream(), Stream.of(note)).toList();

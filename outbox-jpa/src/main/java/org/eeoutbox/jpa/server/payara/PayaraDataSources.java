@@ -152,7 +152,10 @@ final class PayaraDataSources {
         return stores.get().flatMap(source -> nonXaPoolOf(source).stream());
     }
 
-    /** Empty also for an application's own wrapper, which hides its pool. */
+    /**
+     * Returns the non-XA pool behind a data source of the server. Empty for any other data source, including an
+     * application's wrapper that hides its pool.
+     */
     private static Optional<Object> nonXaPoolOf(DataSource source) {
         if (!source.getClass().getName().startsWith("com.sun.gjc.")) {
             return Optional.empty();

@@ -90,7 +90,10 @@ public class PayaraEnlistment implements Serializable {
         }
     }
 
-    /** Whether this is one of these servers, and the thread's next transaction may last so long. By default they have no limit, and setting one costs a timer task. */
+    /**
+     * Whether the server is Payara or GlassFish, and already lets the thread's next transaction last {@code seconds}.
+     * These servers have no limit by default, and setting one costs a timer task.
+     */
     public static boolean allowsTransactionOf(int seconds) {
         return SERVER != null
                 && Reflection.tryCall(SERVER.transactions, "getEffectiveTimeout") instanceof Integer current

@@ -18,7 +18,7 @@ final class ListedSource implements DataSource {
 
     private final AtomicReference<@Nullable String> firstUrl = new AtomicReference<>();
 
-    /** Null while the application lists the name without a data source. */
+    /** The most recently listed data source; null while the application lists the name without one. */
     private volatile @Nullable DataSource current;
 
     private volatile @Nullable DataSource compared;
