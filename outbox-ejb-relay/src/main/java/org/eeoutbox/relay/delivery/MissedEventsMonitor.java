@@ -68,7 +68,7 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     private @Nullable Instant started;
     private long announcedAt;
     private long checkedAt;
-    private @Nullable MissedEvents rollouts;
+    private @Nullable MissedEvents missedEvents;
 
     MissedEventsMonitor(Supplier<MissedEvents> table, List<Interest> own, LongSupplier nanoClock) {
         this.table = table;
@@ -156,7 +156,7 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
             if (hasNewDeliveries) {
                 check();
             }
-            rollouts().withdraw(own);
+            missedEvents().withdraw(own);
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "Could not record that this node's consumers have stopped.", e);
         } finally {
@@ -164,23 +164,23 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
         }
     }
 
-    private MissedEvents rollouts() {
-        if (rollouts == null) {
-            rollouts = table.get();
+    private MissedEvents missedEvents() {
+        if (missedEvents == null) {
+            missedEvents = table.get();
         }
-        return rollouts;
+        return missedEvents;
     }
 
     private void check() {
         try {
             checkedAt = clock.getAsLong();
             if (started == null || checkedAt - announcedAt >= RENEWAL.toNanos()) {
-                started = rollouts().announce(own, started, startNanos);
+                started = missedEvents().announce(own, started, startNanos);
                 announcedAt = checkedAt;
             }
             if (started != null) {
                 hasNewDeliveries = false;
-                rollouts().compare(own, started, Map.copyOf(delivered)).forEach(this::log);
+                missedEvents().compare(own, started, Map.copyOf(delivered)).forEach(this::log);
             }
             working = started != null;
         } catch (RuntimeException e) {

@@ -134,9 +134,9 @@ final class LocalClaim implements Destination.Sends {
         }
         return new EmptyQueues(
                 heads::keySet,
-                (hold, queue) -> queue.store().is(store)
+                (parking, queue) -> queue.store().is(store)
                         && heads.get(queue.aggregate()) instanceof ClaimedQueues read
-                        && read.hadEmptyQueue(hold.channel()));
+                        && read.hadEmptyQueue(parking.channel()));
     }
 
     @Override

@@ -98,7 +98,7 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static MissedEvents rollouts(JdbcStore store, JdbcStores stores, StoreSettings settings) {
+    static MissedEvents missedEvents(JdbcStore store, JdbcStores stores, StoreSettings settings) {
         ConfigReader config = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class)));
         return new JdbcMissedEvents(
                 new SqlRunner(TimedSource.forRelay(store.relaySource()), store.schema()::context),
