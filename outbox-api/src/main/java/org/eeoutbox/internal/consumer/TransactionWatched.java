@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface TransactionWatched {
 
-    /** An instance of the annotation. */
+    /** An instance of {@link TransactionWatched}, for extensions that add it to a method. */
     final class Literal extends AnnotationLiteral<TransactionWatched> implements TransactionWatched {
 
         private static final long serialVersionUID = 1L;

@@ -41,7 +41,7 @@ record ArchiveClasses(Class<?> member, String root) {
     List<String> containing(String text) throws IOException {
         int entry = root.indexOf("!/");
         if (entry > 0) {
-            // Open Liberty writes wsjar: for jar:.
+            // Open Liberty's URLs have the scheme "wsjar:" instead of "jar:".
             Path zip = Path.of(URI.create(root.substring(root.indexOf(':') + 1, entry)));
             try (FileSystem files = FileSystems.newFileSystem(zip)) {
                 return inFolder(files.getPath(root.substring(entry + 1)), text);

@@ -66,7 +66,7 @@ final class LocalChannels {
                     events::isPaused,
                     /* batches= */ true,
                     (row, store) -> false,
-                    // The channel's own rows do not wait for a diverted consumer.
+                    // A local channel's events do not wait for a stopped consumer if that can be diverted.
                     () -> StoppedConsumers.describe(diverts ? List.of() : events.recipients()));
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }

@@ -172,7 +172,6 @@ public final class Pauses {
         ConsumerLog.FOREIGN_PAUSE.log(null, absent.consumer(), absent.channel(), own);
     }
 
-    /** Whether one consumer is paused. */
     public boolean isPaused(String channel, String consumer) {
         return stops(Parking.channel(channel, consumer));
     }

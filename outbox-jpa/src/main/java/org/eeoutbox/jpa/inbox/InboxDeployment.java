@@ -234,7 +234,7 @@ public class InboxDeployment {
         return names;
     }
 
-    /** All {@code @Idempotent} methods, whoever calls them. */
+    /** Returns all {@code @Idempotent} methods, whether the outbox, a connector or the application calls them. */
     Set<ConsumerSignature> signatures() {
         return signatures;
     }

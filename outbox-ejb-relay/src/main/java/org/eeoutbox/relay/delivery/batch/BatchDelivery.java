@@ -185,7 +185,7 @@ public final class BatchDelivery implements Batcher {
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
             if (recorded || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
-                break; // Its successors must not pass it.
+                break; // Later events must not overtake this one.
             }
         }
     }

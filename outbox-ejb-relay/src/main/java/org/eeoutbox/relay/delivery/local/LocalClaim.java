@@ -57,7 +57,10 @@ final class LocalClaim implements Destination.Sends {
             return delivery;
         }
 
-        /** How many events, from this one on, can join a batch. */
+        /**
+         * Counts the aggregate's consecutive events, starting with this one and up to {@code most}, that can join a
+         * batch.
+         */
         int batchable(int most) {
             int count = 0;
             for (Link link = this; count < most && link != null && link.mayBatch; link = link.successor) {

@@ -208,7 +208,7 @@ public final class ParkedCopy {
         return new Envelope(metadata(stored, copy.contentType()), copy.payload().orElse(null));
     }
 
-    /** The tenant as whom a copy is delivered, if it names one. */
+    /** Returns the tenant of a parked copy's event, if it names one. */
     public static Optional<String> tenant(OutboxMessage copy) {
         return Optional.ofNullable(copy.headers().get(ATTRIBUTE + TenantNames.ATTRIBUTE));
     }

@@ -22,7 +22,7 @@ public final class KafkaReader implements HeaderReader {
     private static final String HEADERS = "org.apache.kafka.common.header.Headers";
     private static final String METADATA = "io.smallrye.reactive.messaging.kafka.api.KafkaMessageMetadata";
 
-    /** The accessors of a record, in the order of its constructor. */
+    /** The accessors of Kafka's {@code ConsumerRecord}, in the order of its constructor's parameters. */
     private static final String COMPONENTS = "topic partition offset timestamp timestampType serializedKeySize"
             + " serializedValueSize key value headers leaderEpoch";
 

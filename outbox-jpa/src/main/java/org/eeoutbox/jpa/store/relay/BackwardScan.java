@@ -73,7 +73,7 @@ final class BackwardScan {
         });
     }
 
-    /** Whether nothing is left to scan above a position. */
+    /** Whether the backward scan has covered all the rows that it needs above position {@code head}. */
     boolean hasReached(long head) {
         return cursor <= end(head);
     }

@@ -11,7 +11,10 @@ import org.eeoutbox.jpa.store.EventTable.Row;
 /** Detects, from the rows that claims read anyway, that a few aggregates fill the head of a shard. */
 final class BusyAggregates {
 
-    /** Events per sample, whatever the size of the claims. */
+    /**
+     * The number of claimed events in each sample that is searched for busy aggregates, whatever the size of the
+     * claims.
+     */
     static final int SAMPLE = 500;
 
     private static final int BUSY = SAMPLE / 100;

@@ -119,7 +119,7 @@ final class Claims {
         return page;
     }
 
-    /** Settles events under the lock of their claim. */
+    /** Stores the acks and failures of claimed events, while the claim still holds the shard's lock. */
     int settle(Sql sql, ShardId shard, Outcome outcome, List<OutboxEvent> held) throws SQLException {
         return new Transitions(sql, dialect(), shard).settle(outcome, held, history.keeps(sql, shard.channel()));
     }

@@ -53,7 +53,7 @@ public final class QueueRemoval {
      */
     public record Result(Set<UUID> deleted, int gaps) {}
 
-    /** An event's place in its queue. */
+    /** An event's sequence and predecessor in its aggregate's queue, and the table that has its row. */
     private record Link(String table, UUID id, BlockedAggregates.Key key, long sequence, long previous) {}
 
     /**

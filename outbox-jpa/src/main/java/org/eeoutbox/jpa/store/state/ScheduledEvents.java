@@ -33,10 +33,10 @@ import org.eeoutbox.jpa.store.Waiting;
  */
 public final class ScheduledEvents {
 
-    /** The shard of events that can still be cancelled. */
+    /** The special shard number of scheduled events that have not been released, and so can still be cancelled. */
     public static final int SHARD = ClaimReader.SCHEDULED;
 
-    /** The most events that one transaction releases. */
+    /** The maximum number of scheduled events that one transaction releases. */
     public static final int BATCH = 1_000;
 
     private static final String DUE = "shard = " + SHARD + " AND available_at <= CURRENT_TIMESTAMP";

@@ -124,7 +124,10 @@ public final class Transitions {
         blocked.announce();
     }
 
-    /** Whether settling an outcome needs the shard's lock. */
+    /**
+     * Whether storing these acks and failures needs the shard's lock. Acks of pending events do not, unless they follow
+     * a skipped event.
+     */
     public static boolean needsLock(Outcome outcome) {
         return !outcome.failed().isEmpty()
                 || outcome.published().stream()
