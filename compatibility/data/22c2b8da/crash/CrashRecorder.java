@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
-import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.Rollouts;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
@@ -106,10 +106,10 @@ public final class CrashRecorder {
     /** A newer node announces the consumer audit, which this one lacks. */
     private void missANewConsumer() {
         awaitRows("outbox_rollout", 4);
-        List<MissedEvents.Interest> newer = List.of("tracking", "mail", "audit").stream()
-                .map(consumer -> new MissedEvents.Interest(new MissedEvents.Events("shipments", "shipped"), consumer, true))
+        List<Rollouts.Interest> newer = List.of("tracking", "mail", "audit").stream()
+                .map(consumer -> new Rollouts.Interest(new Rollouts.Events("shipments", "shipped"), consumer, true))
                 .toList();
-        container.beans().select(MissedEvents.class).get().announce(newer, null, System.nanoTime());
+        container.beans().select(Rollouts.class).get().announce(newer, null, System.nanoTime());
         fire(new OutageShop.Shipped("diverted", 1));
         awaitRows("outbox_published WHERE channel = 'shipments'", 3);
         awaitRows("outbox_rollout WHERE missed_until IS NOT NULL", 1);
