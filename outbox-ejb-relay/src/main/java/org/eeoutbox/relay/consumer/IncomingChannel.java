@@ -12,8 +12,8 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
  * @param name as in {@code mp.messaging.incoming.<name>}
  * @param properties the application's attributes, completed by the connector's binding
  * @param direct whether the outbox opens the connector itself, without Reactive Messaging
- * @param deserializer the channel's own, if the outbox runs it in place of the connector
- * @param warnings what the binding has to say of the attributes
+ * @param deserializer the channel's deserializer, if the outbox runs it in place of the connector
+ * @param warnings the binding's warnings about the attributes
  */
 public record IncomingChannel(
         String name,
