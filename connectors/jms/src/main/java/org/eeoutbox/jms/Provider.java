@@ -10,6 +10,8 @@ import java.util.Properties;
 import javax.naming.Context;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import javax.naming.NoInitialContextException;
+import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.spi.EventClasses;
 
 /** A channel's connection factory and destinations. Create and use it on a thread of the application. */
@@ -24,14 +26,32 @@ final class Provider {
         try {
             factory = lookUp(settings.factory, ConnectionFactory.class);
         } catch (NamingException e) {
-            JMSException missing = new JMSException("JNDI has no connection factory '" + settings.factory
-                    + "'. Enable the server's messaging, or correct 'connection-factory'");
+            JMSException missing = new JMSException(missingFactory(settings, e));
             missing.initCause(e);
             throw missing;
         }
         // Jakarta Connectors requires this type of a resource adapter's factories.
         managed = EventClasses.hierarchy(factory.getClass()).stream()
                 .anyMatch(type -> type.getName().equals("jakarta.resource.Referenceable"));
+    }
+
+    private static String missingFactory(JmsSettings settings, NamingException failure) {
+        String missing = "JNDI has no connection factory '" + settings.factory + "'. ";
+        String client = settings.naming.get(Context.INITIAL_CONTEXT_FACTORY);
+        if (client == null) {
+            String advice =
+                    missing + "On a server without a broker, such as Payara Micro, add your broker's client library"
+                            + " and set 'initial-context-factory' and 'provider-url'. Otherwise enable the server's"
+                            + " messaging, or correct 'connection-factory'";
+            return settings.channel.endsWith(ChannelProperties.LOOPBACK)
+                    ? advice + ". A loopback channel inherits these keys unless it has its own 'connector' key"
+                    : advice;
+        }
+        if (failure instanceof NoInitialContextException) {
+            return "Cannot load '" + client + "'. Add your broker's client library (on Payara Micro with --addlibs),"
+                    + " or correct 'initial-context-factory'";
+        }
+        return missing + "Check 'provider-url' and 'connection-factory'";
     }
 
     /** Whether it needs JTA. False for Open Liberty's own messaging, which supports transacted sessions. */
