@@ -1,5 +1,7 @@
 package org.eeoutbox.jms;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +18,14 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
 
     /** All share one transaction, which must end within its timeout even if they belong to one aggregate. */
     private static final String CONCURRENT_UNACKED = "1000";
+
+    private static final List<String> INHERITED = List.of(
+            "initial-context-factory",
+            "provider-url",
+            "connection-factory",
+            "username",
+            "password",
+            "destination-type");
 
     /** For the service loader. */
     public JmsBinding() {}
@@ -67,5 +77,31 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
     @Override
     public boolean deliversRawPayloads(Settings incoming) {
         return true;
+    }
+
+    @Override
+    public Optional<Map<String, String>> completeLoopback(Settings outgoing, Map<String, String> configured) {
+        String destination = destination(configured)
+                .or(() -> destination(outgoing.attributes()))
+                .orElse(outgoing.name());
+        if (destination.contains("{")) {
+            // An incoming channel reads one destination, and a template names many.
+            return Optional.empty();
+        }
+        Map<String, String> incoming =
+                new HashMap<>(Map.of("connector", outgoing.connector(), "destination", destination));
+        for (String name : INHERITED) {
+            value(outgoing.attributes(), name).ifPresent(value -> incoming.put(name, value));
+        }
+        return Optional.of(incoming);
+    }
+
+    private static Optional<String> destination(Map<String, String> attributes) {
+        return value(attributes, DestinationTemplate.ATTRIBUTE).or(() -> value(attributes, "destination"));
+    }
+
+    /** An environment variable is listed with dots for its hyphens. */
+    private static Optional<String> value(Map<String, String> attributes, String name) {
+        return Optional.ofNullable(attributes.getOrDefault(name, attributes.get(name.replace('-', '.'))));
     }
 }

@@ -67,10 +67,20 @@ public final class RabbitConsumerBinding implements ConsumerBinding {
         if (usesDefaultExchange(outgoing)) {
             return Optional.empty();
         }
+        return Optional.of(inherited(outgoing));
+    }
+
+    /** The default exchange delivers to one queue, which may be another service's, so the application has to name it. */
+    @Override
+    public Optional<Map<String, String>> completeLoopback(Settings outgoing, Map<String, String> configured) {
+        return configured.containsKey("queue.name") ? Optional.of(inherited(outgoing)) : Optional.empty();
+    }
+
+    private static Map<String, String> inherited(Settings outgoing) {
         Map<String, String> incoming =
                 new HashMap<>(Map.of("connector", outgoing.connector(), "exchange.name", outgoing.name()));
         INHERITED.forEach(name -> value(outgoing, name).ifPresent(value -> incoming.put(name, value)));
-        return Optional.of(incoming);
+        return incoming;
     }
 
     /** No further queue can be bound to it. */

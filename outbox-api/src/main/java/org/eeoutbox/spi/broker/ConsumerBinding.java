@@ -198,6 +198,18 @@ public interface ConsumerBinding {
     }
 
     /**
+     * Completes a loopback channel for which {@link #loopback} is empty. Called only if that channel is enabled and has no
+     * {@code connector} attribute, so that the deployment would otherwise fail.
+     *
+     * @param outgoing a channel of the outbox
+     * @param configured the attributes that the application has set on the loopback channel, which override the result
+     * @return the incoming channel's attributes, including {@code connector}; empty, the default, if they cannot be derived
+     */
+    default Optional<Map<String, String>> completeLoopback(Settings outgoing, Map<String, String> configured) {
+        return Optional.empty();
+    }
+
+    /**
      * Offers to run the channel's own deserializer outside the connector. Called, perhaps several times, for channels whose
      * consumers take generated classes.
      *

@@ -110,11 +110,22 @@ record IncomingReader(
         Map<String, String> inherited = binding(outgoing)
                 .flatMap(each -> {
                     Settings published = settings(channel, outgoing);
-                    return each.loopback(
-                            connector.map(published::withLoopbackConnector).orElse(published));
+                    return each.loopback(connector
+                                    .map(published::withLoopbackConnector)
+                                    .orElse(published))
+                            .or(() -> completeLoopback(each, published, incoming(name)));
                 })
                 .orElse(Map.of());
         return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of(), inherited);
+    }
+
+    /** A channel with its own connector may rely on the defaults of the keys that it omits, so it is left as it is. */
+    private static Optional<Map<String, String>> completeLoopback(
+            ConsumerBinding binding, Settings outgoing, ChannelProperties loopback) {
+        if (loopback.value(CONNECTOR).isPresent() || !loopback.isEnabled()) {
+            return Optional.empty();
+        }
+        return binding.completeLoopback(outgoing, loopback.attributes());
     }
 
     private Map<String, String> defaults(

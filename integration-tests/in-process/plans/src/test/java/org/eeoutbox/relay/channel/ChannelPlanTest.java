@@ -96,7 +96,8 @@ class ChannelPlanTest {
             both     | outbox-kafka    | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
             outbox   | outbox-rabbitmq | war               | EMITTER | stream  stream stream stream  stream    stream       !type
             outbox   | outbox-rabbitmq | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
-            outbox   | outbox-jms      | war bare ear wars |         | !loop   !loop  !loop  !loop   !loop     !loop        !type
+            outbox   | outbox-jms      | war               | EMITTER | stream  stream stream stream  stream    stream       !type
+            outbox   | outbox-jms      | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
             outbox   | smallrye-amqp   | war bare ear wars |         | !loop   !loop  !loop  !loop   !loop     !loop        !type
             both     | outbox-jms      | war               | EMITTER | stream  stream stream stream  stream    stream       !type
             both     | outbox-jms      | bare ear wars     | DIRECT  | direct  direct direct direct  direct    direct       !type
