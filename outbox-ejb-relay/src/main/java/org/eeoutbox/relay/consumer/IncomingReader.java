@@ -24,7 +24,7 @@ import org.eeoutbox.spi.broker.RecordDeserializer;
 /**
  * Works out the attributes of an incoming channel from the configuration and the connector's binding. Immutable.
  *
- * @param directConnectors those that the outbox opens itself
+ * @param directConnectors the connectors that the outbox opens itself
  * @param standalone whether a loopback channel uses the direct connector that publishes, rather than the server's
  * @param maps finds a configuration map by its identifier
  */
@@ -39,7 +39,10 @@ record IncomingReader(
 
     private static final String FAILURE_STRATEGY = "failure-strategy";
 
-    /** With the application's bindings and formats, and no configuration maps. */
+    /**
+     * Creates a reader with the bindings and payload formats on the application's class path, and without configuration
+     * maps.
+     */
     static IncomingReader load(ConsumerFacts facts, Config config, Set<String> directConnectors, boolean standalone) {
         ClassLoader loader = ApplicationLoader.of(IncomingReader.class);
         List<ConsumerBinding> bindings = ServiceLoader.load(ConsumerBinding.class, loader).stream()
@@ -59,7 +62,9 @@ record IncomingReader(
         return new IncomingReader(facts, config, directConnectors, standalone, bindings, formats, readable);
     }
 
-    /** The incoming channel {@code name}, for the consumers that have these settings. */
+    /**
+     * Resolves an incoming channel's attributes, with the defaults and overrides that its consumers' settings require.
+     */
     IncomingChannel read(String name, ConsumerSettings consumers) {
         String channel = consumers.channel();
         ChannelProperties given = given(channel, name);
@@ -84,7 +89,7 @@ record IncomingReader(
                 List.copyOf(warnings));
     }
 
-    /** Adds what a binding needs to know of the consumers. */
+    /** Adds the consumers' concurrency and failure handling to the settings that a connector's binding gets. */
     private Settings describe(ConsumerSettings consumers, Settings incoming) {
         boolean nacks = consumers.onFailure() == OnFailure.NACK;
         Settings described = consumers.readsAhead() ? incoming.concurrent(consumers.eventsAtOnce(), nacks) : incoming;
@@ -94,7 +99,9 @@ record IncomingReader(
         return nacks || consumers.onFailure() == OnFailure.SKIP ? described.withLimitedAttempts() : described;
     }
 
-    /** Whether the connector has been told what to do with a nack. */
+    /**
+     * Whether the incoming channel has a {@code failure-strategy}, which decides what its connector does with a nack.
+     */
     boolean hasFailureStrategy(String channel, String name) {
         ChannelProperties given = given(channel, name);
         return given.value(FAILURE_STRATEGY).isPresent()
@@ -135,7 +142,10 @@ record IncomingReader(
                 .orElse(Map.of());
     }
 
-    /** Other channels of the servers' connectors keep their deserializer inside the connector. */
+    /**
+     * Returns the channel's deserializer if the outbox runs it: with the outbox's own connectors, a configured Kafka
+     * serializer, or a generated payload class. Otherwise a server's connector runs the deserializer itself.
+     */
     Optional<RecordDeserializer.Setup> deserializer(String channel, String name, ChannelProperties given) {
         boolean applies = given.value(CONNECTOR)
                         .filter(each -> each.startsWith("outbox-"))
@@ -148,7 +158,10 @@ record IncomingReader(
         return binding(given).filter(each -> applies).flatMap(each -> each.deserializer(settings(name, given)));
     }
 
-    /** Empty if the connector has no binding, so that nothing is known of its payloads. */
+    /**
+     * Whether a channel's connector delivers payloads without deserializing them. Empty if that is unknown, because the
+     * connector has no binding.
+     */
     Optional<Boolean> deliversRawPayloads(String name, ChannelProperties incoming) {
         return binding(incoming).map(each -> each.deliversRawPayloads(settings(name, incoming)));
     }
@@ -168,12 +181,12 @@ record IncomingReader(
                         .findFirst());
     }
 
-    /** Without defaults. */
+    /** Returns an incoming channel's attributes as configured, without defaults. */
     ChannelProperties incoming(String name) {
         return new ChannelProperties(config, MessagingKeys.incoming(name), Map.of());
     }
 
-    /** Without defaults. */
+    /** Returns an outgoing channel's attributes as configured, without defaults. */
     ChannelProperties outgoing(String name) {
         return new ChannelProperties(config, MessagingKeys.channel(name), Map.of());
     }
