@@ -25,7 +25,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 
-/** Makes the verdict on what a consumer has thrown. Nothing else looks into such an exception. Thread-safe. */
+/** Turns a consumer's exception into a {@link CallVerdict}, such as an outage or a permanent failure. Thread-safe. */
 public final class CallFailureClassifier {
 
     private final ConsumerSupport support;
@@ -35,12 +35,12 @@ public final class CallFailureClassifier {
     private final boolean besideBatches;
     private final CrashGuard crashes;
 
-    /** Without {@code repeats}, no verdict asks for the call to be repeated at once. */
+    /** Creates a classifier without crash detection, for the test kit. */
     public CallFailureClassifier(ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats) {
         this(consumers, routes, stopping, repeats, CrashGuard.none());
     }
 
-    /** The same on a node, where the guard judges the calls that never end. */
+    /** Creates a classifier. Unless {@code repeats} is set, no verdict asks for a call to be repeated immediately. */
     public CallFailureClassifier(
             ConsumerRegistry consumers, Routes routes, BooleanSupplier stopping, boolean repeats, CrashGuard crashes) {
         this.crashes = crashes;
@@ -60,7 +60,10 @@ public final class CallFailureClassifier {
         return stopping.getAsBoolean();
     }
 
-    /** Goes by the exception alone. That is enough for the outbox's own work around a call, which hides no cause. */
+    /**
+     * Classifies a failure by its exception alone. That is enough for the outbox's own work, which never hides a cause as a
+     * consumer may.
+     */
     Failure classify(RetryPolicy policy, String where, Throwable cause) {
         if (RedactedException.original(cause) instanceof TenantException problem
                 && problem.retryAfter().isPresent()) {
@@ -99,7 +102,7 @@ public final class CallFailureClassifier {
         return lost ? new CallVerdict.LostConnection(failure) : failure;
     }
 
-    /** The same for a call that must not be repeated at once. */
+    /** Completes the verdict on a last attempt, which must not be repeated immediately. Probes the store, and may block. */
     Failure afterFinalCall(Failure failure, Route route) {
         return excuse(failure, route).orElse(failure);
     }
@@ -168,7 +171,10 @@ public final class CallFailureClassifier {
         return cause instanceof RegistryUnavailableException || is(DatabaseError.DISK_FULL, cause);
     }
 
-    /** Not if the consumer has answered that with a wait of its own. */
+    /**
+     * Whether a lost database connection caused a failure. A cause that the consumer wrapped in a {@link RetryAfterException} is
+     * ignored.
+     */
     private boolean hasLostConnection(Throwable failure) {
         return causes(failure)
                 .takeWhile(cause -> !(cause instanceof RetryAfterException))

@@ -28,7 +28,7 @@ final class CallLog {
         this.recoveries = new RecoveryLog(RecoveryLog.RECOVERED, limiter);
     }
 
-    /** A wait needs no stack trace, and must not use up the one a minute that is logged for the method's failures. */
+    /** Logs a failed call. A requested wait has no stack trace, and does not count towards the rate limit of the method's failures. */
     void failed(Call call, Failure failure) {
         String method = call.method();
         Throwable cause = failure.cause();

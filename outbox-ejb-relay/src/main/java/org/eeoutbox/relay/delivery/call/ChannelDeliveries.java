@@ -114,7 +114,7 @@ public final class ChannelDeliveries {
         return pauseCheck;
     }
 
-    /** In the order in which they are called. */
+    /** The channel's consumers, in the order in which they are called. */
     public List<Recipient> recipients() {
         return recipients;
     }
@@ -131,7 +131,6 @@ public final class ChannelDeliveries {
         return false;
     }
 
-    /** New entries for some of its consumers. */
     List<ConsumerProgress> newProgress(List<Recipient> consumers, EventOrigin source, @Nullable LocalRow row) {
         List<ConsumerProgress> progress = new ArrayList<>(consumers.size());
         for (Recipient each : consumers) {
@@ -140,7 +139,7 @@ public final class ChannelDeliveries {
         return progress;
     }
 
-    /** A new entry for an event as a whole. */
+    /** Creates the progress that counts an event's failures outside any consumer, such as an unreadable message. */
     ConsumerProgress whole(EventOrigin source, @Nullable LocalRow row) {
         return newProgress("", channel.policy(), source, row);
     }
@@ -161,7 +160,7 @@ public final class ChannelDeliveries {
         return copy(consumer, consumer.name(), event, aggregate);
     }
 
-    /** The same under one of the consumer's names. */
+    /** The copy to park for a consumer under {@code name}, which is its present name or a former one. */
     OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate) {
         return ParkedCopy.of(
                 Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event.metadata()));

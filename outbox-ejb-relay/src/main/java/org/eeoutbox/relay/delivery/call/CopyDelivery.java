@@ -97,7 +97,7 @@ public final class CopyDelivery extends Delivery {
         return copy.isRetry() ? CallSubject.Kind.RESUMED_COPY : CallSubject.Kind.NEW_COPY;
     }
 
-    /** Whether a copy in a store is a retry that its consumer cannot take yet. Does not block. */
+    /** Whether a parked copy is a retry that the isolation rules do not admit yet. Does not block. */
     public static boolean isHeldBack(Recipient consumer, Claimed copy, StoreHandle store) {
         if (kindOf(copy) != CallSubject.Kind.RETRY) {
             return false;
@@ -109,7 +109,7 @@ public final class CopyDelivery extends Delivery {
         return new ConsumerTurn(consumer.isolation(), subject).isHeldBack();
     }
 
-    /** Why a copy has to stay for another version of its consumer, if it has to. */
+    /** Why this deployment must leave a parked copy to another version of its consumer; empty if it can deliver the copy. */
     public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy) {
         if (isRequest(copy)) {
             return takes(consumer, copy) || isMissedSubtype(consumer, copy.message())
@@ -142,7 +142,7 @@ public final class CopyDelivery extends Delivery {
                     : new Envelope(ParkedCopy.metadata(copy.message().headers()), null);
             return consumer.methodFor(channel.identify(event).metadata()).isPresent();
         } catch (RuntimeException unreadable) {
-            return true; // Its delivery fails with the cause.
+            return true; // The copy's delivery will fail, and report the cause.
         }
     }
 
@@ -175,7 +175,7 @@ public final class CopyDelivery extends Delivery {
             NextAction action = recorded.isPresent() ? progress.after(recorded.get()) : deliver(progress, supervision);
             return !action.is(NextAction.Type.RELEASE);
         } catch (RuntimeException e) {
-            // For example, an operator has repaired its headers wrongly.
+            // For example, an operator has repaired the copy's headers wrongly.
             consumer.afterOwnFailure(progress, e);
             return true;
         }

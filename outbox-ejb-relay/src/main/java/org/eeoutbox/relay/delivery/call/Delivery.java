@@ -15,8 +15,8 @@ import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event on its way to its consumers, with an {@link ConsumerProgress} for each. Its runs follow each other, apart from abandoned ones, which
- * change nothing.
+ * One event on its way to its consumers, with a {@link ConsumerProgress} for each. A delivery may run several times, one run
+ * after the other. Only an abandoned run can overlap a later one, and it changes nothing.
  */
 public abstract class Delivery implements StoreAffinity {
 
@@ -29,9 +29,9 @@ public abstract class Delivery implements StoreAffinity {
     /**
      * Creates the delivery.
      *
-     * @param whole counts the failures that are no consumer's, such as an unreadable message
+     * @param whole counts the failures outside any consumer, such as an unreadable message
      * @param row null for a broker's message
-     * @param nanoClock that of the entries
+     * @param nanoClock the clock of the consumers' due times
      */
     protected Delivery(
             ConsumerProgress whole,
@@ -44,7 +44,7 @@ public abstract class Delivery implements StoreAffinity {
         this.clock = nanoClock;
     }
 
-    /** Gives a turn to each consumer that is due, and returns what follows for the event. */
+    /** Offers the event to each consumer that is due, and returns what follows for the event. */
     public final NextAction run(CallSupervision supervision) {
         long now = clock.getAsLong();
         boolean awaited = false;
@@ -64,10 +64,13 @@ public abstract class Delivery implements StoreAffinity {
         return isDelivered() ? NextAction.DELIVERED : combined(clock.getAsLong());
     }
 
-    /** Ends the turn of each entry that awaits one with a verdict, or else that of the whole. Returns false if the event was taken away. */
+    /**
+     * Offers the event to each consumer that is due, and records the verdicts. A verdict that concerns no single consumer is
+     * recorded in {@link #whole}. Returns false if this run must release the event.
+     */
     protected abstract boolean giveTurns(CallSupervision supervision);
 
-    /** Follows each run, unless the event was taken away. */
+    /** Called after each run that has not released the event. */
     protected void runEnded() {}
 
     private NextAction combined(long now) {
@@ -84,17 +87,16 @@ public abstract class Delivery implements StoreAffinity {
         return whole;
     }
 
-    /** One for each consumer, in the order in which they are called. */
+    /** Each consumer's progress, in the order in which the consumers are called. */
     public final List<ConsumerProgress> progressOfConsumers() {
         return progressOfConsumers;
     }
 
-    /** The same, after that of the event as a whole. */
+    /** The progress of the event as a whole, followed by each consumer's. */
     public final Stream<ConsumerProgress> all() {
         return Stream.concat(Stream.of(whole), progressOfConsumers.stream());
     }
 
-    /** The entry of one of its consumers. */
     public final ConsumerProgress progressOf(String consumer) {
         for (ConsumerProgress progress : progressOfConsumers) {
             if (progress.consumer().equals(consumer)) {
@@ -104,7 +106,7 @@ public abstract class Delivery implements StoreAffinity {
         throw new IllegalArgumentException(consumer);
     }
 
-    /** Null for a broker's message. */
+    /** The event's row; null for a broker's message. */
     public final @Nullable LocalRow row() {
         return row;
     }
@@ -114,12 +116,12 @@ public abstract class Delivery implements StoreAffinity {
         return null;
     }
 
-    /** Makes the next run report this failure instead of calling that consumer. Does not block. */
+    /** Makes the next run report a call's timeout instead of calling its consumer again. Does not block. */
     public final void timedOut(Call call, Throwable cause) {
         progressOf(call.consumer()).timedOut(new ConsumerProgress.Timeout(call, cause));
     }
 
-    /** Gives the event up, so that the order checks of the consumers that have failed do not wait for it. */
+    /** Records the event as skipped, so that the order checks of the consumers that have failed do not wait for it. */
     public void skip() {}
 
     @Override

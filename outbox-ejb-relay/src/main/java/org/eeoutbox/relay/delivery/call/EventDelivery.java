@@ -31,7 +31,7 @@ final class EventDelivery extends Delivery {
     private final Routes routes;
     private final Supplier<Routes.Owned> reader;
 
-    /** Null while the message cannot be read. */
+    /** The event with its tenant; null while the message cannot be read. */
     private volatile Routes.@Nullable Owned owned;
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
@@ -47,7 +47,7 @@ final class EventDelivery extends Delivery {
         try {
             owned = reader.get();
         } catch (RuntimeException | LinkageError e) {
-            // The first run fails with the cause.
+            // The first run reads the message again, and reports the failure.
         }
     }
 
@@ -100,7 +100,7 @@ final class EventDelivery extends Delivery {
                     return false;
                 }
                 if (progress.isAt(CallVerdict.NotCalled.DEFERRED)) {
-                    break; // The later consumers keep their place.
+                    break; // The later consumers wait too, so that the consumers are called in order.
                 }
             }
         }
@@ -127,8 +127,8 @@ final class EventDelivery extends Delivery {
             if (behindParked != null) {
                 return behindParked;
             }
-            // A redelivery that has passed its aggregate's parked events would take effect after them if it were
-            // diverted.
+            // A redelivered message may precede its aggregate's parked events.
+            // Diverting it would make it take effect after them.
             boolean passes =
                     row == null && parking != null && consumer.isPausedOrDiverted(route) && parking.hasQueue(route);
             return call(
@@ -173,7 +173,7 @@ final class EventDelivery extends Delivery {
         }
     }
 
-    /** Null if the aggregate has no parked events that must come first. */
+    /** Postpones or parks an event whose aggregate has parked events that must come first. Null if there are none. */
     private @Nullable NextAction waitBehindParked(
             Recipient consumer, ConsumerParking parking, ConsumerProgress progress, Route route) {
         if (parking.followsScheduled(route)) {
@@ -209,7 +209,7 @@ final class EventDelivery extends Delivery {
         return null;
     }
 
-    /** Null unless copies under a former name of the consumer must come first. */
+    /** Postpones or parks an event behind copies that were parked under a former name of the consumer. Null if none must come first. */
     private @Nullable NextAction waitBehindFormer(
             Recipient consumer, ConsumerParking parking, FormerQueue former, ConsumerProgress progress, Route route) {
         former.refresh(routes.defaultStore());
@@ -242,7 +242,7 @@ final class EventDelivery extends Delivery {
     }
 
     /**
-     * Starts a queue, after a failure or else because the consumer is paused, diverted or catching up on scheduled events.
+     * Parks an event after a failure, or because the consumer is paused, diverted or catching up on scheduled events.
      *
      * @throws OutboxMessageException if the event cannot be stored
      */
@@ -273,7 +273,7 @@ final class EventDelivery extends Delivery {
         return afterParking(progress, id);
     }
 
-    /** A diversion must not cost an event its direct call. */
+    /** Marks the copy of an event that was diverted without a call, so that the copy's first call uses no attempt. */
     private static OutboxMessage marked(
             OutboxMessage copy, Recipient consumer, ConsumerProgress progress, Route route) {
         boolean diverted = progress.isAt(CallVerdict.NotCalled.DIVERTED)
@@ -281,7 +281,7 @@ final class EventDelivery extends Delivery {
         return diverted && !progress.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
     }
 
-    /** No copy is made if an operator has removed or changed the row. */
+    /** Records the result of parking. {@code copy} is empty if an operator has removed or changed the event's row. */
     private static NextAction afterParking(ConsumerProgress progress, Optional<UUID> copy) {
         return progress.after(copy.isPresent() ? CallVerdict.DONE : CallVerdict.ABANDONED);
     }

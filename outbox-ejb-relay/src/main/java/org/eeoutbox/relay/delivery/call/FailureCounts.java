@@ -9,7 +9,7 @@ import org.eeoutbox.relay.engine.FailureText;
 /** Counts how often a method has failed on one event with the same classes of exceptions, so that the log need not repeat itself. Thread-safe. */
 final class FailureCounts {
 
-    /** Nothing removes an event that has succeeded or was discarded. When this many are known, all counts begin again. */
+    /** All counts are cleared when this many events are known, since finished events are never removed singly. */
     private static final int MAX_EVENTS = 1_000;
 
     private final Map<List<String>, Integer> counts = new ConcurrentHashMap<>();

@@ -16,7 +16,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
  */
 final class LateFailures {
 
-    /** Another node may have delivered the copy, and a later replay of the event must get its call. */
+    /** A late failure is forgotten after this time. Another node may have delivered the copy, and a later replay must get its call. */
     private static final long EXPIRY_NANOS = Duration.ofMinutes(1).toNanos();
 
     private record Late(Failure failure, long at) {}
@@ -37,7 +37,7 @@ final class LateFailures {
         this.clock = nanoClock;
     }
 
-    /** Ignores an ordinary failure, after which the copy is called anyway. */
+    /** Remembers a permanent failure or a requested wait. After any other failure, the copy is called anyway. */
     synchronized void add(Envelope event, Failure failure) {
         if (failure.kind() == Kind.PERMANENT || failure.kind() == Kind.WAIT) {
             removeExpired();

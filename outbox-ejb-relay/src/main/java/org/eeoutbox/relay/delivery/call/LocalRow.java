@@ -13,7 +13,7 @@ public final class LocalRow {
     private final EmptyQueues queues;
     private volatile boolean claimed = true;
 
-    /** The queues are those of the row's claim. */
+    /** Wraps a claimed row. All rows of a claim share {@code queues}, which knows the aggregates without parked events. */
     public LocalRow(Claimed row, StoreHandle store, EmptyQueues queues) {
         this.row = row;
         this.store = store;
@@ -40,17 +40,17 @@ public final class LocalRow {
         return row.attempts();
     }
 
-    /** Whether it has neither failed nor been republished or replayed. */
+    /** Whether the event has neither failed nor been republished or replayed. */
     public boolean isUntried() {
         return !row.isRetry() && !row.isReplay();
     }
 
-    /** Whether an earlier claim has tried it in vain. */
+    /** Whether an earlier claim has tried to deliver the event without success. */
     boolean isRetry() {
         return row.isRetry();
     }
 
-    /** Whether an operator has sent it again, outside its aggregate's order. */
+    /** Whether an operator has sent the event again, outside its aggregate's order. */
     boolean isReplay() {
         return row.isReplay();
     }
@@ -63,7 +63,7 @@ public final class LocalRow {
         claimed = false;
     }
 
-    /** Whether no operator has taken the event. That takes a query once the claim has ended. */
+    /** Whether no operator has removed or changed the row. Needs a query once the claim has ended. */
     public boolean isUnchanged() {
         return claimed || store.parking().get().isUnchanged(event());
     }

@@ -10,10 +10,11 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has one channel's deliveries read the pauses first, while an outage of the default store leaves them in doubt. Thread-safe.
+ * Makes a channel's deliveries reread which consumers are paused, if an outage of the default store may have hidden a pause.
+ * Thread-safe.
  *
- * <p>That can block for as long as a connection attempt does. So it is left out for events that are being delivered without the default
- * store: those of another store's tenants, and a broker's messages for consumers that use no database.
+ * <p>That can block for as long as a connection attempt does. So it is left out for events that are being delivered without the
+ * default store: the events of another store's tenants, and a broker's messages for consumers that use no database.
  */
 public final class PauseCheck {
 
@@ -33,7 +34,7 @@ public final class PauseCheck {
                 channel.settings().parks() || channel.consumers().stream().allMatch(each -> each.isIdempotent());
     }
 
-    /** Without a reader, as in the test kit, it checks nothing. */
+    /** Sets the reader of the pauses. Without one, as in the test kit, nothing is checked. */
     public void use(PauseReader pauses) {
         reader = pauses;
     }
@@ -49,8 +50,8 @@ public final class PauseCheck {
     }
 
     /**
-     * Reads the pauses if that is due. If the store is still unavailable, a delivery that needs it ends its run with that outage, and
-     * this returns false. Its call could otherwise be the one that finds the store back.
+     * Rereads the pauses if necessary, and returns whether a delivery may go on. If the delivery needs the default store and that
+     * is still unavailable, it fails with an outage. Otherwise a paused consumer could be called just as the store comes back.
      */
     boolean admits(Delivery event) {
         PauseReader pauses = reader;
@@ -61,7 +62,10 @@ public final class PauseCheck {
         return false;
     }
 
-    /** The same for one consumer's turn. Its inbox needs the store, even if the channel's other consumers do not. */
+    /**
+     * Rereads the pauses if necessary, and returns whether one consumer may be called. An idempotent consumer needs the store for
+     * its inbox, even if the channel's other consumers do not.
+     */
     boolean admits(Delivery event, Recipient consumer) {
         PauseReader pauses = reader;
         if (pauses == null
@@ -80,7 +84,7 @@ public final class PauseCheck {
         return new CallVerdict.Failure(CallVerdict.Kind.OUTAGE, where, cause);
     }
 
-    /** Takes note of how a run has ended. */
+    /** Records whether a delivery has succeeded or found its store unavailable. */
     void ran(Delivery event) {
         StoreHandle store = storeOf(event);
         if (store == null) {
@@ -93,7 +97,7 @@ public final class PauseCheck {
         }
     }
 
-    /** Null for a tenant whose store is not known yet. Its run finds that out, and calls nobody. */
+    /** The event's store; null if its tenant's store is not known yet. The event's first run looks that up, and calls no consumer. */
     private @Nullable StoreHandle storeOf(Delivery event) {
         LocalRow row = event.row();
         if (row != null) {
@@ -106,7 +110,7 @@ public final class PauseCheck {
         return (needsTables || event.row() != null) && isInDefaultStore(event);
     }
 
-    /** With tenants, a broker's message may be the first that shows another store. */
+    /** Whether an event is known to belong to the default store. With tenants, a message may belong to a store that is not known yet. */
     private boolean isInDefaultStore(Delivery event) {
         LocalRow row = event.row();
         if (row != null) {

@@ -9,24 +9,24 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /**
- * Reads the operators' pauses from the default store, and knows whether an outage may have hidden one. Thread-safe.
+ * Reads from the default store which consumers are paused, and tracks whether an outage may have hidden a pause. Thread-safe.
  *
- * <p>The heartbeat alone would notice the end of an outage later than the deliveries that have waited for it. So while the pauses are in
- * doubt, those {@linkplain #catchUp read them} first.
+ * <p>Waiting deliveries notice the end of an outage before the heartbeat does. So after an outage they {@linkplain #catchUp read
+ * the pauses} themselves, before any call.
  */
 public final class PauseReader {
 
     private enum State {
         CURRENT,
-        /** They have not been read since the start, or since the store has failed. */
+        /** The pauses have not been read since the start, or since the store has failed. */
         IN_DOUBT,
-        /** The store answers, but its tables are missing, too old or not granted. Nothing waits for that. */
+        /** The store answers, but its tables are missing, too old or not granted. Deliveries go on without reading the pauses. */
         UNREADABLE
     }
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
 
-    /** A server's pool logs each connection that it cannot open. */
+    /** The longest interval between failing reads. They back off because a server's pool logs each connection that it cannot open. */
     private static final long AFTER_FAILURE_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final StoreHandle store;
@@ -38,13 +38,19 @@ public final class PauseReader {
     private long failingSince;
     private long retryAt;
 
-    /** {@code apply} is given the own channels of the paused consumers, by one thread at a time. */
+    /**
+     * Creates a reader that passes the paused consumers' channels, such as {@code orders@billing}, to {@code apply}, one thread
+     * at a time.
+     */
     public PauseReader(StoreHandle store, Consumer<Set<String>> apply) {
         this.store = store;
         this.apply = apply;
     }
 
-    /** Reads them at a heartbeat, and returns whether it has. After a failure, the interval doubles. Blocks while the database does. */
+    /**
+     * Reads the pauses at a heartbeat, and returns whether it has. After a failure, the interval doubles. Blocks while the
+     * database does.
+     */
     public boolean refresh(long now) {
         if (!lock.tryLock()) {
             return false;
@@ -70,7 +76,7 @@ public final class PauseReader {
         }
     }
 
-    /** The default store has failed for somebody else. */
+    /** Marks the pauses as possibly outdated, because the default store has failed elsewhere. */
     public void doubt() {
         state = State.IN_DOUBT;
     }
@@ -79,7 +85,7 @@ public final class PauseReader {
         return state == State.IN_DOUBT;
     }
 
-    /** Reads them if they are in doubt. Returns false if the store is still unavailable. Threads that ask together share one attempt. */
+    /** Reads the pauses if they may be outdated. Returns false if the store is still unavailable. Concurrent callers share one attempt. */
     public boolean catchUp() {
         if (!isInDoubt()) {
             return true;
@@ -96,7 +102,10 @@ public final class PauseReader {
         }
     }
 
-    /** The store may have come back between the first read and the probe. */
+    /**
+     * Reads the pauses, or tells an outage from unreadable tables. Reads again after the probe, since the store may have just
+     * come back.
+     */
     private void readOrFindCause() {
         if (read() || !isInDoubt()) {
             return;
@@ -113,7 +122,7 @@ public final class PauseReader {
         try {
             paused = store.parking().get().paused();
         } catch (RuntimeException e) {
-            // An application may consume without any tables. An outage is reported by those who need them.
+            // An application may consume without any tables. Code that needs the tables reports an outage.
             LOG.log(System.Logger.Level.DEBUG, "Could not read the consumers' pauses.", e);
             return false;
         }

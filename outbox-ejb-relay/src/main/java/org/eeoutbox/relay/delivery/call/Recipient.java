@@ -37,7 +37,7 @@ import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
-/** One consumer at work: makes its calls, logs their failures, and has the hold for its parked events. Thread-safe. */
+/** Calls one consumer's methods when the isolation rules allow it, and classifies and logs their failures. Thread-safe. */
 public final class Recipient {
 
     private final TypedConsumer consumer;
@@ -50,7 +50,7 @@ public final class Recipient {
     private final LateFailures lateFailures;
     private volatile boolean paused;
 
-    /** The observers are a live list, and what they throw is dropped. */
+    /** Creates the recipient. {@code observers} may change later, and their exceptions are ignored. */
     Recipient(
             TypedConsumer consumer,
             @Nullable ConsumerParking parking,
@@ -80,12 +80,12 @@ public final class Recipient {
         return paused;
     }
 
-    /** No call begins while an operator has paused it. */
+    /** Applies an operator's pause or resume. No call begins while the consumer is paused. */
     public void setPaused(boolean paused) {
         this.paused = paused;
     }
 
-    /** Null unless its failed events are parked. */
+    /** Where the consumer's failed events are parked; null if its channel does not park. */
     public @Nullable ConsumerParking parking() {
         return parking;
     }
@@ -94,12 +94,15 @@ public final class Recipient {
         return isolation;
     }
 
-    /** Whether the event would be parked without a call, so that its aggregate's parked events will not drain soon either. */
+    /**
+     * Whether the consumer is paused, or is diverted or has an open breaker for the event's tenant. Its parked events will not
+     * drain soon.
+     */
     public boolean isPausedOrDiverted(Route route) {
         return paused || isolation.parksEvents(route.owned().tenant());
     }
 
-    /** The row is that of a parked copy. */
+    /** Describes a call for the isolation rules. {@code row} is the id of a parked copy, or null for a new event. */
     public static CallSubject subject(CallSubject.Kind kind, Route route, @Nullable UUID row) {
         return new CallSubject(
                 kind,
@@ -109,14 +112,14 @@ public final class Recipient {
                 () -> aggregateOf(route.event()));
     }
 
-    /** An event without an aggregate is one by itself, and another producer's may even lack an id. */
+    /** The key by which the circuit breaker counts aggregates. An event without an aggregate is identified by its id and payload. */
     private static Object aggregateOf(Envelope event) {
         int content = event.payload() instanceof byte[] bytes ? Arrays.hashCode(bytes) : 0;
         return Aggregates.of(event.metadata()).map(Object.class::cast).orElse(List.of(Call.idOf(event), content));
     }
 
     /**
-     * Calls the consumer, and again for as long as the rules ask for that at once.
+     * Calls the consumer, and repeats the call while the {@code Rules} ask for that, as after a deadlock.
      *
      * @param request the id of the operator's request to reprocess the event, if this is one
      */
@@ -228,9 +231,9 @@ public final class Recipient {
     }
 
     /**
-     * A hanging call would hold back its event's other consumers, its aggregate, and a broker's acks. So the event is parked while the
-     * call goes on. That takes the inbox, which ignores the copy if the call commits after all. If the inbox rejects gaps, parking a
-     * broker's message writes to it, and would wait for the call's lock.
+     * Whether the event can be parked while a call hangs, which frees its other consumers, its aggregate and a broker's acks.
+     * That needs the inbox, which ignores the copy if the call commits after all. If the inbox rejects gaps, parking a broker's
+     * message writes to it, and would wait for the call's lock.
      */
     private boolean isParkableDuring(int call, TypedConsumer.Selection selection) {
         return parking != null
@@ -238,7 +241,7 @@ public final class Recipient {
                 && (consumer.channel().isLocal() || !consumer.rejectsGaps());
     }
 
-    /** Returns the first failure, which has not been judged yet. */
+    /** Calls the selected methods in order. If any fail, returns the first failure, classified by its exception alone. */
     private CallVerdict callMethods(
             TypedConsumer.Selection selection,
             Route route,
@@ -289,10 +292,13 @@ public final class Recipient {
         return CallVerdict.DONE;
     }
 
-    /** Returns false if the event has gone on without this call. If it was parked meanwhile, the call's outcome still matters. */
+    /**
+     * Ends a call, and returns false if its run was abandoned or cancelled. The outcome of a call that was left behind is still
+     * recorded.
+     */
     private boolean end(Call call, @Nullable Throwable thrown, ConsumerTurn turn, CallSupervision supervision) {
         if (thrown != null && turn.isLeftBehind()) {
-            // Before the end, from which on the copy can be called.
+            // Record the failure first, since the copy can be delivered as soon as this call has ended.
             lateFailures.add(call.event(), classifier.classify(consumer.policy(), call.method(), thrown));
         }
         boolean stillOurs = supervision.end();
@@ -307,12 +313,12 @@ public final class Recipient {
         return false;
     }
 
-    /** For a failure of the outbox's own work around the call, such as parking. The event cannot be parked then. */
+    /** The action after a failure of the outbox's own work around a call, such as parking. The event cannot be parked then. */
     NextAction afterOwnFailure(ConsumerProgress progress, Throwable cause) {
         return progress.withoutParking(classifier.classify(consumer.policy(), name(), cause));
     }
 
-    /** Makes one call between the observers, and returns what it has thrown. */
+    /** Makes one call, notifies the observers before and after it, and returns what it has thrown. */
     public Optional<Throwable> observed(Call call, TenantScope tenant, ConsumerTurn turn) {
         Deque<CallObserver.Ending> endings = new ArrayDeque<>(2);
         observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));

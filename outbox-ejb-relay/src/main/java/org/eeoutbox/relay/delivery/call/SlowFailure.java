@@ -17,7 +17,10 @@ final class SlowFailure {
 
     private SlowFailure() {}
 
-    /** Empty for a quick call, and for a nack, a requested wait or the outbox's own timeout, which explain themselves. */
+    /**
+     * The hint for a slow failure. Empty for a quick call, and for a nack, a requested wait or the outbox's own timeout, which
+     * need none.
+     */
     static Optional<String> describe(Call call, Throwable failure, Duration elapsed, TypedConsumer consumer) {
         // The server's transaction timeout may be shorter than slow-after.
         boolean slow = elapsed.compareTo(consumer.channel().settings().slowAfter()) >= 0

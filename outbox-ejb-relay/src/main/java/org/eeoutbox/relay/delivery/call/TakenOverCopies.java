@@ -22,7 +22,7 @@ record TakenOverCopies(Recipient consumer, ConsumerParking parking) {
 
     private static final Duration BEHIND_OTHER_NAME = Duration.ofSeconds(2);
 
-    /** Null if the copy is on another channel than those of the former names. */
+    /** The queue of the former consumer name under which a copy was parked; null if it was not parked under a former name. */
     @Nullable
     FormerQueue queueOf(OutboxEvent copy) {
         return parking.former().stream()
@@ -70,7 +70,10 @@ record TakenOverCopies(Recipient consumer, ConsumerParking parking) {
         return own != null && parking.first(queue).stream().anyMatch(next -> next.arrivedBefore(copy));
     }
 
-    /** Beans that had a name each are one consumer now, and a copy that only kept the order for one must not reach the other. */
+    /**
+     * Whether a copy only preserved the order for one bean, while another bean that is now part of the same consumer handled the
+     * event. Delivering that copy would repeat the event.
+     */
     private boolean wasTakenByItself(OutboxMessage copy) {
         String taker = copy.headers().get(ParkedCopy.TAKEN_BY);
         List<FormerQueue> former = parking.former();

@@ -35,7 +35,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
  */
 public final class CrashGuard {
 
-    /** Recorded crashes, which the first one is not. */
+    /** The number of recorded crashes after which an event is called alone. The first crash precedes the recording. */
     private static final int ALONE_AFTER = 2;
 
     private static final int FAILS_AFTER = 3;
@@ -47,10 +47,10 @@ public final class CrashGuard {
     private final Map<List<String>, Long> firstCalls = new ConcurrentHashMap<>();
     private final Set<UUID> failed = ConcurrentHashMap.newKeySet();
 
-    /** The calls that have yet to run alone. They are recorded even if their turn comes after the probation. */
+    /** The calls that are suspected of a crash and have yet to run alone. They are recorded even after {@link NodeRecord#PROBATION}. */
     private final Set<UUID> suspects = ConcurrentHashMap.newKeySet();
 
-    /** The function names a call's event in the log. */
+    /** Creates a guard that uses {@code eventName} to name a call's event in the log. */
     public CrashGuard(NodeRecord node, Function<Call, String> eventName) {
         this.node = node;
         this.eventName = eventName;
@@ -58,17 +58,20 @@ public final class CrashGuard {
         this.calls = new ExclusiveCalls(node.clock);
     }
 
-    /** One that records nothing. */
+    /** A guard that records nothing, for the test kit. */
     public static CrashGuard none() {
         return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Call::eventId);
     }
 
-    /** Whether a call runs alone. Others should then wait without a thread, or they would count as slow. Does not block. */
+    /**
+     * Whether a call that is suspected of a crash runs alone, or is about to. Other calls should then wait without a thread, or
+     * they would count as slow. Does not block.
+     */
     public boolean isSuspectRunning() {
         return calls.isHeld();
     }
 
-    /** Whether a call with an event would be recorded, which keeps it out of batches. */
+    /** Whether a call with this event would be recorded in the crash journal, in which case it must not join a batch. */
     public boolean records(String channel, String consumer, Envelope event) {
         if (node.journalIfUnclean() == null) {
             return false;
@@ -94,7 +97,10 @@ public final class CrashGuard {
         }
     }
 
-    /** Runs work that is not recorded, but waits for a call that runs alone. Empty if that wait was cancelled. */
+    /**
+     * Runs work without recording it in the crash journal, after waiting for any call that runs alone. Empty if that wait was
+     * cancelled.
+     */
     public <T> Optional<T> unrecorded(BooleanSupplier cancelled, Supplier<T> work) {
         return node.journalIfUnclean() == null
                 ? Optional.of(work.get())
@@ -102,9 +108,10 @@ public final class CrashGuard {
     }
 
     /**
-     * Makes a consumer's calls with one event, or fails the event instead. Empty if a wait was cancelled, or if the event has to come again later.
+     * Makes a consumer's calls with one event, or fails the event if it keeps killing the JVM. Empty if a wait was cancelled, or
+     * if the event has to be tried later.
      *
-     * @param call the first of them
+     * @param call the first call that {@code work} makes
      * @param quarantines whether a permanent failure leads to quarantine, so that only an operator would have the event tried again
      */
     public Optional<CallVerdict> run(
@@ -186,7 +193,7 @@ public final class CrashGuard {
         return keyOf(call.channel(), call.consumer(), call.event());
     }
 
-    /** The same for an event and its parked copy. Another producer's event may lack an id. */
+    /** The journal's key of a call, which an event shares with its parked copy. An event without an id is identified by its payload. */
     private static UUID keyOf(String channel, String consumer, Envelope envelope) {
         EventMetadata event = envelope.metadata();
         String id = event.attribute("id")

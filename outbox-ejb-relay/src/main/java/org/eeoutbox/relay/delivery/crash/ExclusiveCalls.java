@@ -8,8 +8,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-write lock for a node's calls. So that calls that hang cannot stop the node, each holds it for at most a minute, and after a slow
- * exclusive call the others get as much time again, up to a minute. Thread-safe.
+ * A read-write lock with which a call that is suspected of a crash runs alone on its node. Thread-safe.
+ *
+ * <p>Hanging calls must not stop the node, so each call holds the lock for at most a minute. After a slow exclusive call, no
+ * other exclusive call begins for the same time, up to a minute.
  */
 final class ExclusiveCalls {
 
@@ -25,10 +27,10 @@ final class ExclusiveCalls {
         private final Runnable expired;
 
         /**
-         * The actions are only for a call that runs alone.
+         * Creates a request. The callbacks are used only if the call runs {@code alone}.
          *
          * @param acquired runs when the other calls begin to wait
-         * @param expired runs before another call begins beside it, and may block
+         * @param expired runs when the call has held the lock for too long, before another call begins; may block
          */
         Ticket(boolean alone, Runnable acquired, Runnable expired) {
             this.alone = alone;
@@ -40,10 +42,10 @@ final class ExclusiveCalls {
     private final LongSupplier clock;
     private final Map<Ticket, Long> runningSince = new HashMap<>();
 
-    /** The call that runs alone, or waits for the running ones in order to. */
+    /** The call that runs alone, or that will once the running calls have ended. */
     private volatile @Nullable Ticket exclusive;
 
-    /** When its wait, or else its call, will be overdue. */
+    /** When the exclusive call's time runs out, first for its wait and then for the call itself. */
     private volatile long heldUntil;
 
     private long exclusiveSince;
@@ -55,8 +57,8 @@ final class ExclusiveCalls {
     }
 
     /**
-     * Waits until the call may begin. Returns false if it was cancelled first, or should run alone while it is the turn of the others, which
-     * need its thread. {@link #leave} must follow in every case.
+     * Waits until the call may begin. Returns false if the wait is cancelled, or if an exclusive call comes too soon after a slow
+     * one, since waiting would occupy a thread that other calls need. {@link #leave} must follow in every case.
      */
     synchronized boolean enter(Ticket ticket, BooleanSupplier cancelled) {
         if (!await(this::isShared, cancelled)) {
@@ -100,7 +102,7 @@ final class ExclusiveCalls {
         }
     }
 
-    /** First takes the lock from an exclusive call that is overdue. */
+    /** Whether no call holds the lock exclusively. First takes the lock from a call whose time has run out. */
     private boolean isShared() {
         Ticket holder = exclusive;
         if (holder != null && hasExpired(holder)) {

@@ -18,19 +18,19 @@ import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node's row in the journal, and knows whether the node may follow an unclean stop. A row that it finds at its start belongs to a
- * node that has died, unless that renews it. Thread-safe.
+ * Maintains this node's row in the crash journal, and detects whether the node may have started after an unclean stop. Another
+ * node's row that exists at the start counts as a crash until that node renews it. Thread-safe.
  */
 public final class NodeRecord {
 
-    /** A node that has run for so long is not in a crash loop. A dead node's reservations and Kafka partitions are free well before. */
+    /** A node that has run for this time is not in a crash loop. A dead node's reservations and Kafka partitions are free well before. */
     static final Duration PROBATION = Duration.ofMinutes(2);
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
     private static final Duration RENEWAL = Duration.ofSeconds(15);
     private static final Duration STOP_WAIT = Duration.ofSeconds(2);
 
-    /** The high bits identify the JVM, since a row that this JVM has left is no sign that one has died. */
+    /** The node's id. Its high bits identify the JVM, so that a row left by an earlier deployment in this JVM does not count as a crash. */
     final UUID id;
 
     final LongSupplier clock;
@@ -38,7 +38,7 @@ public final class NodeRecord {
     private final Set<String> channels;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** The calls whose rows are still to be removed, each with the time from which it may be. */
+    /** The calls whose journal rows are still to be removed, each with the earliest time for that. */
     private final Map<UUID, Long> endings = new ConcurrentHashMap<>();
 
     private final Map<UUID, Instant> silent = new HashMap<>();
@@ -49,7 +49,7 @@ public final class NodeRecord {
     private volatile long joinedAt;
     private long dueAt;
 
-    /** The channels are those that the node consumes. */
+    /** Creates the record of a node that consumes {@code channels}. */
     public NodeRecord(Supplier<Optional<CallJournal>> opener, Set<String> channels, LongSupplier nanoClock) {
         this(new UUID(thisJvm(), UUID.randomUUID().getLeastSignificantBits()), opener, channels, nanoClock);
     }
@@ -68,19 +68,19 @@ public final class NodeRecord {
                 ^ process.pid();
     }
 
-    /** Null unless calls have to be recorded. */
+    /** The crash journal, if calls have to be recorded after an unclean stop; otherwise null. */
     @Nullable
     CallJournal journalIfUnclean() {
         return unclean && !stopped ? journal : null;
     }
 
-    /** By the database's clock. A time in the future comes from a clock that is ahead, and shows nothing. */
+    /** Whether a time lies between this node's start and now, by the database's clock. A later time comes from a clock that is ahead. */
     boolean wasRunningAt(Instant time) {
         return time.isAfter(joined)
                 && time.isBefore(joined.plusNanos(clock.getAsLong() - joinedAt).plusSeconds(1));
     }
 
-    /** To be called before the first call, and then at each heartbeat. Blocks while the database does. */
+    /** Creates or renews the node's row. Call it before the first delivery and at each heartbeat. Blocks while the database does. */
     public void refresh() {
         if (!lock.tryLock()) {
             return;
@@ -125,8 +125,8 @@ public final class NodeRecord {
         }
         silent.entrySet().retainAll(open.nodes(channels).entrySet());
         unclean = !silent.isEmpty();
-        // Until then, other nodes that start have to find these rows too. A server may take minutes from its start to
-        // its first call.
+        // Dead nodes' rows stay for a while, so that other starting nodes find them too.
+        // A server may take minutes from its start to its first call.
         if (now - joinedAt >= PROBATION.multipliedBy(5).toNanos()) {
             silent.keySet().forEach(open::remove);
             silent.clear();
@@ -165,7 +165,7 @@ public final class NodeRecord {
         }
     }
 
-    /** Returns whether the work has succeeded. Delivery never depends on the journal, and the relay reports an outage. */
+    /** Runs work on the journal, and returns false if it fails. Delivery never depends on the journal, and the relay reports an outage. */
     static boolean attempt(Runnable work) {
         try {
             work.run();

@@ -8,11 +8,14 @@ import java.util.function.Predicate;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve.Room;
 
 /**
- * Decides whether a call on one channel may begin. Thread-safe; its lock guards all that the channel has of this package.
+ * Decides whether a call on one channel may begin. {@link #decide} applies "The rules" of {@code docs/isolation.md}, and each
+ * check is a method that names its rule's number. Thread-safe; this object's lock also guards the channel's
+ * {@link ConsumerIsolation}s.
  *
- * <p>Time alone ends each refusal of a first call, unless slow calls hold all threads or all connections that the consumer may use.
- * Calls are <em>alike</em> if they have the same consumer and tenant, and are both retries or both first calls. Slow calls leave
- * threads and connections for those that are not like them, so that poison events and sick tenants cannot crowd sound ones out.
+ * <p>A first call that is refused is admitted after some time, unless slow calls hold all threads or all connections that the
+ * consumer may use. Calls are <em>alike</em> if they have the same consumer and tenant, and are both retries or both first calls.
+ * Slow calls leave threads and connections for calls that are not like them, so that poison events and failing tenants cannot
+ * stop other events.
  */
 public final class CallAdmission {
 
@@ -20,14 +23,14 @@ public final class CallAdmission {
         BEGIN,
         /** The event is parked without a call. */
         PARK,
-        /** It is next, and keeps further events from being read. */
+        /** The event waits in memory and stays in flight, so that no backlog is read. */
         DEFER,
-        /** It waits, and lets first calls pass. */
+        /** The retry waits, and first calls go ahead of it. */
         HOLD_BACK,
-        /** It waits in the database, where it is not in the way of other tenants. */
+        /** The event waits in the database, where it does not delay other tenants. */
         POSTPONE,
         CIRCUIT_OPEN,
-        /** The pool has to be counted first. */
+        /** The pool's free connections have to be counted before there is an answer. */
         UNKNOWN
     }
 
@@ -143,7 +146,7 @@ public final class CallAdmission {
         return subject.hasTenant() ? Answer.POSTPONE : Answer.DEFER;
     }
 
-    /** If the answer is to begin, {@link #leave} must follow. Blocks while the pool is counted. */
+    /** Decides on a turn, and records it as running if it may begin. {@link #leave} must then follow. Blocks while the pool is counted. */
     Answer enter(ConsumerTurn turn) {
         Answer answer = tryToEnter(turn);
         if (answer != Answer.UNKNOWN) {
@@ -179,7 +182,7 @@ public final class CallAdmission {
         }
     }
 
-    /** Ends the back-off. A quick success also shows that the slow calls beside it hang because of their own events. */
+    /** Records a successful call, which ends the back-off (rule 2). A quick one also shows that the consumer's service works (rule 5). */
     synchronized void succeeded(ConsumerTurn success) {
         long now = clock.getAsLong();
         for (ConsumerTurn call : running) {
@@ -194,7 +197,10 @@ public final class CallAdmission {
         }
     }
 
-    /** A call counts as never returning once it has ignored its interrupt, or has run for ten minutes. */
+    /**
+     * The number of a consumer's calls that will probably never return, if they leave it no thread or no connection; otherwise 0.
+     * Such a call has ignored its interrupt, or has run for ten minutes.
+     */
     synchronized int stoppingCalls(ConsumerIsolation consumer) {
         long now = clock.getAsLong();
         int threads = limits.concurrency() + limits.spareThreads();

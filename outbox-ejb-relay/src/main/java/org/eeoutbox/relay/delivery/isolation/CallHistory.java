@@ -11,10 +11,10 @@ final class CallHistory {
 
     static final long MEMORY_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** Quicker failures hardly delay other calls. */
+    /** A failure that takes less time than this hardly delays other calls, and is ignored. */
     static final long SLOW_FAILURE_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** Slow failures are a stall once they have taken so long in all. One failure in a JVM that is loading classes takes less. */
+    /** Slow failures count as a slowdown once their total time reaches this. One failure in a JVM that is loading classes takes less. */
     static final long SLOWDOWN_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FIRST_RELAPSE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -23,10 +23,10 @@ final class CallHistory {
 
     long touchedAt;
 
-    /** Whether first calls have stalled since the last success. */
+    /** Whether first calls have hung or failed slowly since the last success. */
     boolean slowedDown;
 
-    /** How long a call may take before it stalls, if the last calls were slow and have succeeded; otherwise zero. */
+    /** How long a call may take before it counts as hanging, if the last calls were slow and have succeeded; otherwise zero. */
     long toleratedNanos;
 
     // The time that slow failures have taken since the last success, of first calls and of retries.
@@ -39,7 +39,7 @@ final class CallHistory {
     @Nullable
     Long awaitsCopySince;
 
-    // An end is logged only if its beginning was.
+    // The end of a diversion or of an open breaker is logged only if its beginning was.
     boolean loggedAsDiverted;
     boolean loggedAsOpen;
 
@@ -63,7 +63,10 @@ final class CallHistory {
         state = state.after(signal);
     }
 
-    /** Each relapse lasts longer, or a consumer that fails for half of its events would delay the others at every other call. */
+    /**
+     * Diverts the consumer. Each repeated diversion lasts longer, or a consumer that fails for half of its events would delay the
+     * others at every other call.
+     */
     void noteSlowdown(long now) {
         if (divertedUntil != null && !state(now).parksEvents()) {
             minDiversionNanos = Math.min(MEMORY_NANOS / 2, Math.max(FIRST_RELAPSE_NANOS, 2 * minDiversionNanos));

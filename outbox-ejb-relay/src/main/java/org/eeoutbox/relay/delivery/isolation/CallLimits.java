@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * The settings of a channel that limit its calls.
  *
- * @param diverts whether it parks, and has several consumers and spare threads
+ * @param diverts whether consumers can be diverted, which needs parking, several consumers and spare threads
  */
 public record CallLimits(int concurrency, int spareThreads, Duration slowAfter, boolean parks, boolean diverts) {
 
-    /** The most calls of one consumer. */
+    /** The maximum number of calls that one consumer may have running. */
     public int mostCalls() {
         return 2 * concurrency + spareThreads;
     }

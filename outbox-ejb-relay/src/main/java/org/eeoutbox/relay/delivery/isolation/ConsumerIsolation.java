@@ -14,20 +14,24 @@ import org.eeoutbox.relay.delivery.isolation.ConsumerState.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one consumer's calls have been going on this node. Each tenant has a history of its own, and only if several are in trouble and
- * none succeeds is that taken to apply to all. Guarded by the {@link CallAdmission}, whose lock the public methods take.
+ * Tracks one consumer's failures and slow calls on this node, and derives its {@link ConsumerState}. Each tenant has its own
+ * history. If several tenants fail and none succeeds, the outage is assumed to concern all. Guarded by the {@link CallAdmission},
+ * whose lock the public methods take.
  */
 public final class ConsumerIsolation {
 
     private static final int MAX_TENANTS = 10_000;
 
-    /** If other nodes deliver all parked copies, this one has only a new event to find out whether the consumer has recovered. */
+    /**
+     * After this time without a parked copy to deliver, a diverted consumer is called with a new event. Otherwise this node would
+     * never notice a recovery while other nodes deliver all copies.
+     */
     private static final long DIRECT_PROBE_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** Quicker calls are not worth a thread of their own. */
+    /** A call that takes less time than this is not worth a dedicated thread. */
     private static final long QUICK_NANOS = Duration.ofMillis(20).toNanos();
 
-    /** Postponed rows come due so far apart, which limits the writes that a backlog of any size causes. */
+    /** The gap between the due times of postponed rows, which limits the rate of writes that a backlog causes. */
     private static final long SPACING_NANOS = Duration.ofMillis(10).toNanos();
 
     final CallAdmission admission;
@@ -35,10 +39,10 @@ public final class ConsumerIsolation {
     private final CallLimits limits;
     private final IsolationSettings settings;
 
-    /** Only of the tenants that have had a failure or a slow call lately, in the order of their use. */
+    /** The histories of the tenants with a recent failure or slow call, least recently used first. */
     private final Map<String, CallHistory> histories = new LinkedHashMap<>();
 
-    // The first tenants that have stalled or failed since the consumer's last success.
+    // The first few tenants with a slowdown or a failure since the consumer's last success.
     private final Set<String> slowedTenants = new HashSet<>();
     private final Set<String> failedTenants = new HashSet<>();
 
@@ -55,7 +59,7 @@ public final class ConsumerIsolation {
         this.postponedUntil = now();
     }
 
-    /** The clock by which calls are timed. */
+    /** The current time in nanoseconds, on the clock that times calls. */
     public long now() {
         return admission.clock.getAsLong();
     }
@@ -67,17 +71,17 @@ public final class ConsumerIsolation {
         }
     }
 
-    /** Whether it is diverted for any tenant. */
+    /** Whether the consumer is diverted for any tenant. */
     public boolean isDiverted() {
         return hasHistory(history -> history.slowedDown || history.state(now()) == ConsumerState.DIVERTED);
     }
 
-    /** Whether its circuit breaker is open for any tenant. */
+    /** Whether the consumer's circuit breaker is open for any tenant. */
     public boolean isCircuitOpen() {
         return hasHistory(history -> history.state(now()) == ConsumerState.OPEN);
     }
 
-    /** How many calls that do not return keep the consumer from getting any other; 0 unless they have stopped it. */
+    /** The number of hanging calls that occupy all of the consumer's threads or connections; 0 if it can still be called. */
     public int stoppingCalls() {
         return admission.stoppingCalls(this);
     }
@@ -98,7 +102,7 @@ public final class ConsumerIsolation {
         return succeededAt != null && succeededAt - time >= 0;
     }
 
-    /** Notes a first call that is due. Returns true for the rare event that is called directly although events are parked. */
+    /** Records that a first call is due. Returns true if a diverted consumer is to be called with this event, to test for recovery. */
     boolean offer(CallSubject subject) {
         ConsumerState state = state(subject.tenant());
         if (subject.isCopy() ? state == ConsumerState.HEALTHY : !state.parksEvents()) {
@@ -134,7 +138,7 @@ public final class ConsumerIsolation {
         return Duration.ofNanos(delay);
     }
 
-    /** Whether a call that has run for so long counts as hanging. */
+    /** Whether a call that has run for {@code nanos} has outlasted the limit that diverts its consumer. */
     boolean isHanging(String tenant, long nanos) {
         CallHistory history = find(tenant);
         long usual = Math.max(limits.slowAfter().toNanos(), history == null ? 0 : history.toleratedNanos);
@@ -142,7 +146,7 @@ public final class ConsumerIsolation {
                 && nanos >= settings.parkSlowerThan().map(Duration::toNanos).orElse(usual);
     }
 
-    /** Whether a call that has run for so long would probably delay the other consumers. */
+    /** Whether a call that has run for {@code nanos} would probably delay the other consumers. */
     boolean expectsSlowCall(CallSubject subject, long nanos) {
         ConsumerState state = state(subject.tenant());
         if (state == ConsumerState.HEALTHY || !limits.diverts()) {
@@ -193,7 +197,7 @@ public final class ConsumerIsolation {
         }
     }
 
-    /** A call has failed after so long, and not because of the outbox's own database. */
+    /** Records a call that failed after {@code nanos}, for another reason than an outage of the outbox's database. */
     void failed(CallSubject subject, long nanos) {
         if (!limits.parks() || nanos < CallHistory.SLOW_FAILURE_NANOS) {
             return;
@@ -229,14 +233,14 @@ public final class ConsumerIsolation {
         return true;
     }
 
-    /** Only whether there are more than a few matters. */
+    /** Adds a tenant to a bounded set, since the rules only ask whether more than a few tenants are affected. */
     private static void add(Set<String> tenants, String tenant) {
         if (tenants.size() <= OutageBreaker.FEW) {
             tenants.add(tenant);
         }
     }
 
-    /** Any producer can name a tenant, so the number of histories is limited. */
+    /** A tenant's history, or null if it has no recent one. Also evicts old histories, since producers can name any number of tenants. */
     @Nullable
     CallHistory find(String tenant) {
         var oldestFirst = histories.values().iterator();

@@ -2,25 +2,25 @@ package org.eeoutbox.relay.delivery.isolation;
 
 /** The states of a consumer on one node and for one tenant, with all transitions. Each state gives every event its first call. */
 enum ConsumerState {
-    /** Its events and parked copies are called on the channel's threads. */
+    /** The consumer's events and parked copies are delivered on the channel's threads. */
     HEALTHY,
-    /** Its copies get threads of their own, unless their calls are quick. */
+    /** The consumer was recently slow or failing. Its parked copies get dedicated threads, unless their calls are quick. */
     WATCHED,
-    /** Its new events are also parked without a call, and are called as copies. */
+    /** The consumer's new events are parked without a call, and the copies are delivered on dedicated threads. */
     DIVERTED,
-    /** Its circuit breaker is open, so failures also use no attempt, and only one retry at a time is tried. */
+    /** The circuit breaker is open: new events are parked, failures use no attempt, and only an occasional retry is tried. */
     OPEN;
 
     enum Signal {
         /** First calls hang, or fail slowly. */
         SLOWDOWN,
-        /** Retries do, which says nothing about new events. */
+        /** Retries hang or fail slowly, which says nothing about new events. */
         RETRY_SLOWDOWN,
         /** More than a few aggregates have failed, with no success in between. */
         OUTAGE,
         /** A call has succeeded, and a repeated diversion has lasted for its minimum time. */
         RECOVERY,
-        /** It has had no failure and no parked copy for ten minutes. */
+        /** The consumer has had no failure and no parked copy for ten minutes. */
         IDLE
     }
 

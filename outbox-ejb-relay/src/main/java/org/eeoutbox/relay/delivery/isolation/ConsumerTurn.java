@@ -14,8 +14,8 @@ import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
 
 /**
- * One consumer's turn at one event or batch. It asks the {@link CallAdmission} whether the calls take place, and tells the {@link
- * ConsumerIsolation} their outcome. Confined to the delivering thread, apart from its {@link CallTerms}.
+ * One consumer's calls with one event or batch. A turn asks the {@link CallAdmission} whether the calls may begin, and reports
+ * their outcome to the {@link ConsumerIsolation}. Confined to the delivering thread, except for the methods of {@link CallTerms}.
  */
 public final class ConsumerTurn implements CallTerms {
 
@@ -65,13 +65,16 @@ public final class ConsumerTurn implements CallTerms {
         }
     }
 
-    /** Whether the relay should leave a retry's row as it is. In an outage, a tenant's rows would hide those of the others. */
+    /**
+     * Whether the relay should leave a retry's row for a later claim. While the breaker is open, a tenant's rows are postponed
+     * instead, since they would fill the claims that other tenants need.
+     */
     public boolean isHeldBack() {
         Answer answer = admission.decide(this);
         return answer == Answer.HOLD_BACK || (answer == Answer.CIRCUIT_OPEN && !subject.hasTenant());
     }
 
-    /** Returns why the consumer is not called. If that is empty, {@link #leave} must follow. May block. */
+    /** Asks for admission, and returns why the consumer is not called. If that is empty, {@link #leave} must follow. May block. */
     public Optional<CallVerdict> enter(boolean last) {
         lastAttempt = last && subject.isCopy();
         return switch (admission.enter(this)) {
@@ -92,7 +95,7 @@ public final class ConsumerTurn implements CallTerms {
         };
     }
 
-    /** Whether a turn that was deferred would now get another answer. */
+    /** Whether a deferred turn no longer has to wait in memory. */
     public boolean isWaitOver() {
         return admission.decide(this) != Answer.DEFER;
     }
@@ -107,7 +110,7 @@ public final class ConsumerTurn implements CallTerms {
         }
     }
 
-    /** What follows if the event's own earlier call was left behind, and is still running. */
+    /** The verdict for an event whose earlier call to this consumer is still running on another thread. */
     public CallVerdict behindOwnCall() {
         return subject.kind() == EVENT ? CallVerdict.NotCalled.DIVERTED : CallVerdict.NotCalled.STILL_CALLED;
     }
@@ -117,7 +120,7 @@ public final class ConsumerTurn implements CallTerms {
         mayBeLeftBehind = parkable && subject.kind() == EVENT;
     }
 
-    /** One of the consumer's methods has been called, and has taken so long. The inbox may have ignored the event. */
+    /** Records a call of one of the consumer's methods. {@code ignored} means that the inbox found a duplicate and skipped the method. */
     public void called(long callNanos, boolean ignored) {
         called = true;
         reachedMethod |= !ignored;
@@ -128,7 +131,7 @@ public final class ConsumerTurn implements CallTerms {
         return called;
     }
 
-    /** The calls with one event have succeeded. A duplicate does that during an outage too, so it shows nothing. */
+    /** Records that the calls with one event have succeeded. An ignored duplicate does not count, since it succeeds in an outage too. */
     public void succeeded() {
         synchronized (admission) {
             if (reachedMethod) {
@@ -149,7 +152,7 @@ public final class ConsumerTurn implements CallTerms {
         }
     }
 
-    /** Notes a failure, and returns whether it has met or caused an open circuit breaker. */
+    /** Records a failure, and returns whether it is an ordinary failure and the circuit breaker is now open. */
     public boolean failed(Kind kind, boolean usedAttempts) {
         synchronized (admission) {
             if (kind == Kind.FAILED || kind == Kind.PERMANENT || kind == Kind.WAIT) {
@@ -159,7 +162,7 @@ public final class ConsumerTurn implements CallTerms {
         }
     }
 
-    /** Notes a failure, and returns its verdict, or one that uses no attempt. */
+    /** Records a failure, and returns its verdict. An open breaker or a diversion can change that to a verdict that uses no attempt. */
     public CallVerdict failed(CallVerdict verdict, ConsumerProgress progress) {
         Failure failure = CallVerdict.failureOf(verdict).orElseThrow();
         boolean open = failed(failure.kind(), progress.hasUsedAttempts());

@@ -9,7 +9,7 @@ import org.eeoutbox.relay.consumer.TenantException;
 /** Logs the changes of one consumer's {@link ConsumerIsolation}. Thread-safe. */
 public record IsolationLog(String channel, String consumer, LogLimiter limiter) {
 
-    /** Returns whether it was logged. Relapses are rare by themselves, but there may be any number of tenants. */
+    /** Logs a diversion, and returns false if the rate limit suppressed it. Only tenants' messages are limited, since there may be many. */
     boolean diverted(String tenant, String what, long nanos) {
         String cause = what + " " + LogText.of(Duration.ofNanos(nanos));
         if (!tenant.isEmpty()) {
@@ -23,7 +23,7 @@ public record IsolationLog(String channel, String consumer, LogLimiter limiter) 
         ConsumerLog.NO_LONGER_DIVERTED.log(null, consumer, channel, of(tenant));
     }
 
-    /** Returns whether it was logged, which happens once a minute at most. */
+    /** Logs that the breaker has opened, at most once a minute, and returns whether the message was written. */
     boolean opened(String tenant) {
         return ConsumerLog.CIRCUIT_OPEN.limited(limiter, consumer, null, consumer, channel, of(tenant));
     }

@@ -8,17 +8,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells an outage from a few poison events, and chooses the retries that find out when it is over. Not thread-safe.
+ * Tells an outage from a few poison events, and chooses the probes: the retries that test whether the outage is over. Not
+ * thread-safe.
  *
- * <p>A poison event fails whether or not the outage is over, so each copy is such a probe only once in a round. The round ends when
- * no other copy has turned up for longer than a postponed one waits.
+ * <p>A poison event fails even after the outage, so each parked copy is a probe only once in a round. A new round begins when no
+ * untried copy has come due for two probe intervals.
  */
 final class OutageBreaker {
 
-    /** So many failing aggregates may still be poison events. */
+    /** Up to this many failing aggregates are assumed to be poison events rather than an outage. */
     static final int FEW = 5;
 
-    /** For so long a success shows that the service works, and a failure that further ones may follow. */
+    /** How long a success counts as evidence that the service works, and a failure as the possible start of an outage. */
     static final long EVIDENCE_NANOS = Duration.ofSeconds(15).toNanos();
 
     private static final int MAX_ROUND = 10_000;
@@ -34,15 +35,15 @@ final class OutageBreaker {
     private long interval = MIN_INTERVAL_NANOS;
     private long probeAt;
 
-    /** Since when only copies have turned up that have been probes in this round. */
+    /** Since when every copy that came due had already been a probe in this round. */
     private @Nullable Long exhaustedSince;
 
-    /** Whether it may be about to open, since further aggregates keep failing and nothing succeeds. */
+    /** Whether the breaker may be about to open, since further aggregates keep failing and nothing succeeds. */
     boolean isUndecided(long now) {
         return !failed.isEmpty() && now - undecidedUntil < 0;
     }
 
-    /** Notes an ordinary failure that has taken so long, and returns whether there is an outage. */
+    /** Records an ordinary failure that took {@code nanos}, and returns whether the failures now amount to an outage. */
     boolean failure(Object aggregate, boolean usedAttempts, long nanos, long now) {
         boolean poison = usedAttempts && succeededAt != null && now - succeededAt < EVIDENCE_NANOS;
         if (!poison && failed.size() <= FEW && failed.add(aggregate)) {

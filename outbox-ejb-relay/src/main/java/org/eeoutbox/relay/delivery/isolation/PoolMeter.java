@@ -10,18 +10,18 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Counts the free connections of a pool by taking them for a moment, since Jakarta EE has no way to ask. A count is a lower bound.
- * Used by one thread at a time.
+ * Counts the free connections of a pool by borrowing them for a moment, since Jakarta EE has no way to ask. A count is a lower
+ * bound. Used by one thread at a time.
  *
- * <p>It first takes them from the application's pool. If there are too few, that pool is now empty, and gets them back unused.
- * Otherwise each goes on to take a server connection, of which PgBouncer may have fewer.
+ * <p>The meter first borrows the connections from the application's pool. If it gets too few, that pool is now empty, so it
+ * returns them unused. Otherwise each goes on to occupy a server connection, of which PgBouncer may have fewer.
  *
- * <p>Each connection has a thread of its own. A request to an empty pool blocks, and the connections that were found must not stay
- * taken meanwhile. Open Liberty also gets them back only when their thread ends.
+ * <p>Each connection is borrowed on its own thread. A request to an empty pool blocks, and the other connections must be returned
+ * meanwhile. Open Liberty also releases a connection only when its thread ends.
  */
 public final class PoolMeter {
 
-    /** The wait for a further connection while the pool may be empty, and may soon refuse the application's requests. */
+    /** How long to wait for each further connection. It is short, since the count may have emptied the application's pool. */
     private static final long GAP_MILLIS = 3;
 
     /** The wait for the first connection, or for the database. PgBouncer queues requests meanwhile, and refuses none. */
@@ -30,7 +30,7 @@ public final class PoolMeter {
     /** Requests must not pile up at an empty pool, but one count that hangs on dead sockets must not prevent all later ones. */
     private static final int MAX_UNFINISHED = PoolReserve.MAX_RESERVE + 1;
 
-    /** One count. No thread asks before all have been started, so that starting them does not keep connections taken. */
+    /** The connection requests of one count. They begin together once all threads have started, so connections are held only briefly. */
     private static final class Requests {
         final CompletableFuture<Boolean> begun = new CompletableFuture<>();
         final CompletableFuture<Boolean> allTaken = new CompletableFuture<>();
@@ -38,7 +38,7 @@ public final class PoolMeter {
         final Semaphore taken = new Semaphore(0);
         final Semaphore held = new Semaphore(0);
 
-        /** Those that the application's pool keeps waiting or has refused. */
+        /** The number of requests that the application's pool keeps waiting or has refused. */
         final AtomicInteger unserved = new AtomicInteger();
 
         boolean served() {
@@ -52,13 +52,16 @@ public final class PoolMeter {
     private final ThreadFactory threads;
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    /** The pool behaves as {@link org.eeoutbox.internal.consumer.ConsumerSupport#holdConnection}. */
+    /**
+     * Creates a meter whose {@code pool} borrows a connection as
+     * {@link org.eeoutbox.internal.consumer.ConsumerSupport#holdConnection} does.
+     */
     public PoolMeter(BiConsumer<BooleanSupplier, Runnable> pool, ThreadFactory threads) {
         this.pool = pool;
         this.threads = threads;
     }
 
-    /** How many of the wanted connections it could hold at once. */
+    /** How many connections could be borrowed at once, up to {@code wanted}. */
     int count(int wanted) {
         if (unfinished.get() > MAX_UNFINISHED) {
             return 0;

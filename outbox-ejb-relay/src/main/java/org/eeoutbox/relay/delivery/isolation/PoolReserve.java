@@ -31,11 +31,11 @@ public final class PoolReserve {
     private static final int MISSES_OF_A_SHORTAGE = 5;
 
     /**
-     * The result of a count.
+     * The result of counting the pool's free connections.
      *
-     * @param latest the free connections, and those of the slow calls
-     * @param available the same, but in a shortage the better of the last two counts, since a busy machine can cut one short
-     * @param best the most that were available since the counts began to find too few
+     * @param latest the free connections plus the slow calls, each of which is assumed to hold one
+     * @param available like {@code latest}, but in a shortage the better of the last two counts, since a busy machine can cut one short
+     * @param best the highest result since the counts began to find too few
      * @param misses the counts in a row that have found too few, beginning with the best
      */
     private record Count(int latest, int available, int best, int misses, long at, long validNanos) {
@@ -64,13 +64,13 @@ public final class PoolReserve {
         this(meter::count, nanoClock);
     }
 
-    /** The meter tells how many of so many connections are free. */
+    /** Creates a reserve whose {@code meter} is given a number of connections, and returns how many of them are free. */
     public PoolReserve(IntUnaryOperator meter, LongSupplier nanoClock) {
         this.meter = meter;
         this.clock = nanoClock;
     }
 
-    /** A call is slow, or has begun beside slow ones. */
+    /** Counts a call that is slow, or has begun beside slow ones, as holding a connection. */
     synchronized void add() {
         calls++;
     }
@@ -81,7 +81,7 @@ public final class PoolReserve {
         }
     }
 
-    /** A call that is not expected to be slow may use half of the reserve. Does not block. */
+    /** Whether another call would leave the whole reserve free, or half of it without {@code keepWholeReserve}. Does not block. */
     synchronized Room room(boolean keepWholeReserve) {
         if (last.validNanos() == 0 || clock.getAsLong() - last.at() >= last.validNanos()) {
             return Room.UNKNOWN;

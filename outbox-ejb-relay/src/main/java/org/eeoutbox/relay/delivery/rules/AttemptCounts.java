@@ -1,10 +1,10 @@
 package org.eeoutbox.relay.delivery.rules;
 
 /**
- * What has happened so far between one consumer and one event.
+ * Counts one consumer's failures and waits for one event.
  *
  * @param attempts the failures that were the event's fault
- * @param failures all failures, which the back-off during an outage follows
+ * @param failures all failures, which determine the back-off during an outage
  * @param repeats the calls that were repeated at once since the last failure
  * @param queueWaits how often the event has waited for its aggregate's parked events to drain
  */

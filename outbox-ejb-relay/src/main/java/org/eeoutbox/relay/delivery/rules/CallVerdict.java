@@ -3,13 +3,13 @@ package org.eeoutbox.relay.delivery.rules;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How one consumer's turn at an event has ended. It is made once, and only {@link Rules} decides what follows from it. */
+/** The outcome of offering an event to one consumer. Only {@link Rules} decides what follows from a verdict. */
 public sealed interface CallVerdict {
 
     CallVerdict DONE = new Done();
     CallVerdict ABANDONED = new Abandoned();
 
-    /** The failure behind a verdict, even if the call is repeated first. */
+    /** The failure that a verdict contains, including a conflict or lost connection after which the call is repeated. */
     static Optional<Failure> failureOf(CallVerdict verdict) {
         if (verdict instanceof Conflict conflict) {
             return Optional.of(conflict.otherwise());
@@ -20,7 +20,7 @@ public sealed interface CallVerdict {
         return verdict instanceof Failure failure ? Optional.of(failure) : Optional.empty();
     }
 
-    /** The consumer needs nothing more of the event. */
+    /** The consumer has processed the event, has a parked copy of it, or does not need it. */
     record Done() implements CallVerdict {}
 
     /** The event is no longer this thread's: an operator, a rebalance, a stop or the watchdog has taken it. */
@@ -32,7 +32,7 @@ public sealed interface CallVerdict {
         QUEUE_DRAINS,
         /** The aggregate has parked events that will not be delivered soon. */
         QUEUE_IS_BLOCKED,
-        /** An operator has paused the consumer, or one that it has to wait for. */
+        /** An operator has paused this consumer, or another consumer of a channel that does not park. */
         PAUSED,
         /** An earlier call with the event, in an aborted batch or before it was parked, has not returned or timed out yet. */
         STILL_CALLED,
@@ -40,9 +40,12 @@ public sealed interface CallVerdict {
         STORE_FOUND,
         /** The consumer hangs, is slow or has an open circuit breaker, so its new events are parked. */
         DIVERTED,
-        /** A retry has to let first calls pass, or would be the last attempt while the circuit breaker may be about to open. Or a call has to run alone, and cannot yet. */
+        /**
+         * The call is tried again shortly. It is a retry that gives way to first calls, a last attempt while the circuit breaker
+         * may be about to open, or a call suspected of a crash that cannot run alone yet.
+         */
         HELD_BACK,
-        /** The consumer cannot take another call yet, and the scheduler knows when it can. */
+        /** The consumer cannot accept another call yet. The scheduler runs the job again as soon as it can. */
         DEFERRED
     }
 
@@ -75,9 +78,9 @@ public sealed interface CallVerdict {
         PERMANENT,
         /** Any other exception, a nack or a timeout. */
         FAILED,
-        /** The same while the consumer's circuit breaker is open, or a call that the breaker has prevented. */
+        /** An ordinary failure while the consumer's circuit breaker is open, or a call that the breaker has prevented. */
         CIRCUIT_OPEN,
-        /** An ordinary failure of a diverted event's first call, which stands for its direct one. */
+        /** A diverted event's first call has failed. It uses no attempt. */
         FIRST_CALL,
         /** The event's tenant is missing or unknown, or cannot be entered. */
         NO_TENANT,

@@ -9,8 +9,8 @@ import org.eeoutbox.relay.consumer.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one event for one consumer: its tally, its last action, and when it is due again. The runs of a delivery follow each
- * other, so only one thread changes it at a time. A run that was abandoned changes nothing.
+ * The state of one event for one consumer: its attempts, its last action, and when it is due again. The runs of a delivery follow
+ * each other, so only one thread changes it at a time. A run that was abandoned changes nothing.
  */
 public final class ConsumerProgress {
 
@@ -22,7 +22,7 @@ public final class ConsumerProgress {
     private final LongSupplier clock;
     private volatile AttemptCounts counts;
 
-    /** Null while the consumer awaits its turn. */
+    /** The action that followed the consumer's last turn; null while another turn is due. */
     private volatile @Nullable NextAction action;
 
     private volatile long dueAt;
@@ -67,7 +67,7 @@ public final class ConsumerProgress {
         return note(verdict, rules.decide(verdict, counts));
     }
 
-    /** The same for a failure after which the event cannot be parked, such as a failure to park it. */
+    /** Counts a verdict for an event that cannot be parked, as after a failure to park it, and returns what follows. */
     public NextAction withoutParking(CallVerdict verdict) {
         return note(verdict, rules.withoutParking().decide(verdict, counts));
     }
@@ -78,7 +78,7 @@ public final class ConsumerProgress {
         }
         counts = counts.after(verdict, decided);
         latest = verdict;
-        // These two are carried out within the turn, which then ends with another verdict.
+        // REPEAT and PARK are carried out immediately, and another verdict follows them.
         if (!decided.is(NextAction.Type.REPEAT) && !decided.is(NextAction.Type.PARK)) {
             dueAt = clock.getAsLong() + decided.delay().toNanos();
             ofLatestRun = true;
@@ -101,12 +101,12 @@ public final class ConsumerProgress {
         }
     }
 
-    /** Whether this is the latest verdict. */
+    /** Whether {@code verdict} equals the latest verdict. */
     public boolean isAt(CallVerdict verdict) {
         return verdict.equals(latest);
     }
 
-    /** A single call with the event begins. */
+    /** Records that the consumer is called with the event outside a batch. */
     public void calling() {
         called = true;
     }
@@ -115,12 +115,12 @@ public final class ConsumerProgress {
         return called;
     }
 
-    /** Ends its delay. */
+    /** Ends the delay before the consumer's next call. */
     public void makeDue() {
         dueAt = clock.getAsLong();
     }
 
-    /** Whether the consumer has failed on the event since this entry was created. */
+    /** Whether the consumer has failed on the event since this node received or claimed it. */
     public boolean hasFailed() {
         return counts.failures() > 0;
     }
@@ -140,29 +140,29 @@ public final class ConsumerProgress {
         return last != null && last.is(NextAction.Type.ACK);
     }
 
-    /** Its last action, unless it is done or awaits its turn. */
+    /** The action that followed the consumer's last turn; empty if the consumer is done or another turn is due. */
     public Optional<NextAction> action() {
         return isDone() ? Optional.empty() : Optional.ofNullable(action);
     }
 
-    /** The same, with what is left of the delay if that passes in memory. */
+    /** The consumer's outstanding action. For a broker's message, which waits in memory, its delay is the time that remains. */
     public Optional<NextAction> pending(long now) {
         return source() == EventOrigin.BROKER
                 ? action().map(last -> last.with(last.type(), Duration.ofNanos(Math.max(0, dueAt - now))))
                 : action();
     }
 
-    /** Whether the latest run has made its action. */
+    /** Whether the consumer's action was decided in the delivery's latest run. */
     public boolean isOfLatestRun() {
         return ofLatestRun;
     }
 
-    /** Makes its next turn report this instead of making a call. */
+    /** Makes the consumer's next turn report a timeout instead of making a call. */
     public void timedOut(Timeout hanging) {
         timeout = hanging;
     }
 
-    /** Forgets and returns what {@link #timedOut} has been told. */
+    /** Returns and clears the timeout that {@link #timedOut} has recorded. */
     public Optional<Timeout> takeTimeout() {
         Optional<Timeout> taken = Optional.ofNullable(timeout);
         timeout = null;

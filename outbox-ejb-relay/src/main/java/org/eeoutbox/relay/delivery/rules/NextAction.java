@@ -23,7 +23,7 @@ public record NextAction(
     /** For an event that was taken from this thread. */
     public static final NextAction RELEASED = new NextAction(Type.RELEASE, Duration.ZERO, 0, Optional.empty());
 
-    /** The event's source decides whether a delay is kept in memory or in a row. */
+    /** What to do with the event. A broker's message spends any delay in memory, while a row stores the delay after a failure. */
     public enum Type {
         /** The consumer is done with the event. */
         ACK,
@@ -39,7 +39,7 @@ public record NextAction(
         WAIT_FOR_STORE,
         /** Use an attempt, and call again after the back-off. */
         RETRY,
-        /** The same, although the attempts are used up: the event has nowhere else to go. */
+        /** Call again after the back-off although the attempts are used up, since the event cannot be parked, skipped or nacked. */
         RETRY_FOR_EVER,
         /** Store a copy for this consumer, and then ack. */
         PARK,
@@ -56,7 +56,7 @@ public record NextAction(
         return new NextAction(other, otherDelay, attempts, failure, consumer);
     }
 
-    /** The same action as that of one consumer. */
+    /** Returns this action, attributed to the consumer {@code name}. */
     public NextAction of(String name) {
         return new NextAction(type, delay, attempts, failure, Optional.of(name));
     }
@@ -86,7 +86,7 @@ public record NextAction(
         return type == other;
     }
 
-    /** Whether the event is given up, so that this consumer gets no further call. */
+    /** Whether the event is quarantined, skipped or nacked, so that this consumer gets no further call. */
     public boolean givesUp() {
         return type == Type.QUARANTINE || type == Type.SKIP || type == Type.NACK;
     }

@@ -25,17 +25,17 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.engine.Backoff;
 
 /**
- * The table that turns a verdict into an action. Every reason to call a consumer again is one of its rows, for retries in memory
- * and in the database alike. A pure function, apart from the jitter.
+ * The table that turns a call's verdict into an action, such as ack, retry, park or quarantine. It covers retries in memory and
+ * in the database alike. A pure function, apart from the jitter.
  *
- * @param policy that of the consumer
+ * @param policy the consumer's retry policy
  * @param jitter supplies numbers from 0 to 1
  */
 public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy, DoubleSupplier jitter) {
 
     private static final int CONFLICT_REPEATS = 5;
 
-    /** An event waits for a draining queue eight times, each twice as long: about a second in all. */
+    /** How often an event waits for its aggregate's parked events before it is parked too. The waits double, and total about a second. */
     private static final int MAX_QUEUE_WAITS = 8;
 
     private static final Duration FIRST_QUEUE_WAIT = Duration.ofMillis(4);
@@ -97,7 +97,7 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
         return onFailure == OnFailure.PARK ? new Rules(source, OnFailure.RETRY, policy, jitter) : this;
     }
 
-    /** What follows from a verdict for this consumer. */
+    /** Chooses the action that follows a verdict. Every {@code PARK} action comes from here. */
     NextAction decide(CallVerdict verdict, AttemptCounts counts) {
         if (verdict instanceof Failure failure) {
             return afterFailure(failure, counts);
@@ -131,13 +131,13 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
         }
         return switch (failure.kind()) {
             case OUTAGE -> waitForStore(failure, counts);
-            // A suspended row would pause its channel, and so the other tenants.
+            // A row that waited for the store would stop its channel, and so the other tenants.
             case TENANT_UNAVAILABLE ->
                 source == EventOrigin.BROKER
                         ? waitForStore(failure, counts)
                         : free(WAIT, failure.delay(), failure, counts);
             case WAIT, CIRCUIT_OPEN, FIRST_CALL -> free(WAIT, failure.delay(), failure, counts);
-            // Quarantine keeps a row. A message could be skipped or nacked, and so be lost for its tenant.
+            // A row is safe in quarantine. A message could be skipped or nacked, and so be lost for its tenant.
             case NO_TENANT ->
                 source == EventOrigin.BROKER ? waitForStore(failure, counts) : useAttempt(failure, counts);
             case FAILED, PERMANENT -> useAttempt(failure, counts);
@@ -190,7 +190,7 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
         return Duration.ofNanos(backoff.after(failures));
     }
 
-    /** A failure that uses no attempt. */
+    /** The action for a failure that uses no attempt. */
     private static NextAction free(NextAction.Type type, Duration delay, Failure failure, AttemptCounts counts) {
         return new NextAction(type, delay, counts.attempts(), Optional.of(failure));
     }

@@ -31,7 +31,7 @@ public interface Batcher {
     /** Several jobs that run as one. Those that it does not finish return to their lanes, and then run singly. */
     interface Batch extends DeliveryJob.Task {
 
-        /** How far it has come. Only the last phase cannot be undone. */
+        /** How far a batch has come. Only the last phase cannot be undone. */
         enum Phase {
             CALLING,
             COMMITTING,
@@ -40,23 +40,26 @@ public interface Batcher {
 
         Phase phase();
 
-        /** How many of a lane's first jobs it has finished; none before it has ended. */
+        /** How many of a lane's first jobs the batch has finished; none before it has ended. */
         int finishedIn(int lane);
 
         /**
-         * Returns what releases the locks of a batch whose current call hangs. That may block, and tells whether it has
-         * succeeded.
+         * Returns an action that releases the locks of a batch whose current call hangs. The action may block, and returns
+         * whether it has succeeded.
          */
         BooleanSupplier abort();
     }
 
-    /** The most events of the next batch. */
+    /** The maximum number of events in the next batch. */
     int size();
 
-    /** A batch or a single delivery has taken so long. */
+    /** Records how long a batch or a single delivery took, to adapt the batch size. */
     void observe(int events, long nanos);
 
-    /** A batch had to be aborted. It may have been in a deadlock that involves a Java lock, which the next one would meet too. */
+    /**
+     * Stops batching for a while after an aborted batch. The cause may be a deadlock with a Java lock, which the next batch would
+     * repeat.
+     */
     void pause();
 
     /** Combines the first jobs of several lanes, each list in its lane's order. */

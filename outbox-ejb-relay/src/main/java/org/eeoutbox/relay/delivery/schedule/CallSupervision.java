@@ -22,20 +22,23 @@ public interface CallSupervision {
         }
     };
 
-    /** Whether the event is still this run's to call. */
+    /** Whether a run may begin a call, or why not. */
     enum Admission {
         GRANTED,
-        /** The job was cancelled, its batch is overdue, or the application is stopping. */
+        /** The job was cancelled, its batch has outlasted {@code slow-after}, or the application is stopping. */
         CANCELLED,
-        /** The same call has timed out on another thread, and has not returned within a second. */
+        /** An earlier call of this method with this event has timed out on another thread, and has ignored its interrupt. */
         STILL_RUNNING,
-        /** The same call is still running in a batch that was aborted, but has not timed out. */
+        /** An earlier call of this method with this event is still running in an aborted batch, and has not timed out. */
         STILL_IN_BATCH,
-        /** The same call was {@linkplain CallTerms#isLeftBehind left behind}, and has neither returned nor ignored an interrupt. */
+        /**
+         * An earlier call of this method with this event was {@linkplain CallTerms#isLeftBehind left behind}, and is running but
+         * not stuck.
+         */
         STILL_BEHIND
     }
 
-    /** If the call is granted, {@link #end} must follow. */
+    /** Asks to begin a call, and starts timing it. If the call is granted, {@link #end} must follow. */
     Admission begin(Call call, CallTerms terms);
 
     /**
@@ -46,15 +49,15 @@ public interface CallSupervision {
     void defer(BooleanSupplier until);
 
     /**
-     * The job's event has been parked for a consumer. If a call of that consumer was left behind, it is interrupted once the copy is no
-     * longer as it was parked. Without this, it is interrupted when the job finishes. The condition may block.
+     * Reports that the job's event has been parked for a consumer. A call of that consumer that is still running may then outlive
+     * the job, and is interrupted only once the copy is changed or removed. The condition may block.
      */
     default void parked(String consumer, BooleanSupplier copyIsUnchanged) {}
 
-    /** Returns false if the job was taken from this thread during the call. The job must then change nothing more. */
+    /** Stops timing a call. Returns false if the run was abandoned or cancelled meanwhile, in which case it must change nothing more. */
     boolean end();
 
-    /** The same watch, which also withdraws each call for which a condition no longer holds. */
+    /** Returns a supervision that also refuses each call as cancelled unless {@code condition} holds. */
     default CallSupervision onlyWhile(BooleanSupplier condition) {
         CallSupervision supervision = this;
         return new CallSupervision() {

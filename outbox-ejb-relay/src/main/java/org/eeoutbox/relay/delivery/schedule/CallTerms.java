@@ -6,19 +6,19 @@ public interface CallTerms {
     /** For a call that stays on the channel's threads. */
     CallTerms ORDINARY = new CallTerms() {};
 
-    /** Whether it leaves the channel's threads after it has run for so long. Asked when it begins, and then ten times a second. */
+    /** Whether the call should move from the channel's threads to a dedicated one. Asked when it begins, and then ten times a second. */
     default boolean needsDedicatedThread(long elapsedNanos) {
         return false;
     }
 
-    /** Whether its job now goes on without it, on another thread. The call is not interrupted, and may still commit. */
+    /** Whether the call's job should go on without it, on another thread. The call is not interrupted, and may still commit. */
     default boolean isLeftBehind() {
         return false;
     }
 
-    /** It has ignored an interrupt, and may never return. */
+    /** Reports that the call has ignored an interrupt, and may never return. */
     default void stuck() {}
 
-    /** Its event has been taken from it, so its outcome says nothing about its consumer. */
+    /** Reports that the call was cancelled, so its outcome says nothing about its consumer. */
     default void cancelled() {}
 }

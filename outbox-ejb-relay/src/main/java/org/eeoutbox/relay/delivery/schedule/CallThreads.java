@@ -12,12 +12,15 @@ import java.util.function.Consumer;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
 /**
- * The threads of a {@link Scheduler}: its concurrency, a spare one for each slow call, and one for each call that runs apart. Guarded
- * by its lock.
+ * The threads of a {@link Scheduler}: {@code concurrency} of them, a spare one for each slow call, and a dedicated one for each
+ * call of a consumer that is expected to be slow. Guarded by the scheduler's lock.
  */
 public final class CallThreads {
 
-    /** A consumer that catches up needs another thread for each call, so one that is no longer wanted waits for this long. */
+    /**
+     * How long a surplus thread waits for a job before it ends. A consumer that catches up would otherwise start a thread for
+     * each call.
+     */
     private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final int concurrency;
@@ -31,15 +34,15 @@ public final class CallThreads {
     private int replaced;
     private long replacedChangedAt;
 
-    /** Those of the slow calls that take no spare thread.  */
+    /** The number of runs on dedicated threads. They count as {@link #replaced}, but use no spare thread. */
     private volatile int dedicated;
 
     private volatile int usable;
 
     /**
-     * Call it on a thread of the application, whose context the calls get.
+     * Must be called on a thread of the application, whose context the consumers' calls get.
      *
-     * @param mostDedicated how many calls may run apart
+     * @param mostDedicated how many calls may run on dedicated threads
      */
     public CallThreads(int concurrency, int spare, int mostDedicated, WorkerThreads factory) {
         this.concurrency = concurrency;
@@ -70,7 +73,7 @@ public final class CallThreads {
         usable = wanted() - replaced;
     }
 
-    /** Needs no lock. */
+    /** The number of runs on dedicated threads. Needs no lock. */
     int dedicated() {
         return dedicated;
     }
@@ -128,12 +131,12 @@ public final class CallThreads {
         }
     }
 
-    /** Creates a thread besides those that take jobs. */
+    /** Creates a thread that runs no jobs and counts towards no limit. */
     Thread newHelperThread(Runnable work) {
         return factory.newThread(work);
     }
 
-    /** The current thread takes no further job. */
+    /** Removes the current thread from the threads that run jobs. */
     void leave() {
         threads.remove(Thread.currentThread());
     }

@@ -27,7 +27,7 @@ final class ChannelJobs {
     final CallThreads threads;
     final LongSupplier clock;
 
-    /** Has the supervisor tell the sources, at first of the threads that it starts. */
+    /** Whether the supervisor has to notify the job sources of free capacity. Initially true, to announce the first threads. */
     boolean capacityGrew = true;
 
     boolean stopped;

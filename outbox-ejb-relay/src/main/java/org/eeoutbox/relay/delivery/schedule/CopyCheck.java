@@ -4,8 +4,8 @@ import java.util.function.BooleanSupplier;
 import org.eeoutbox.OutboxStoreException;
 
 /**
- * Interrupts a call that was left behind when an operator discards, skips, repairs or erases the parked copy of its event. The relay
- * cannot do that, since the copy may be on another node, or behind a backlog.
+ * Interrupts a call that is still running after its event was parked, once an operator discards, skips, repairs or erases the
+ * copy. The relay cannot do that, since the copy may be on another node, or behind a backlog.
  */
 record CopyCheck(ChannelJobs jobs, JobRun call, BooleanSupplier copyIsUnchanged) implements DeliveryJob.Task {
 

@@ -14,13 +14,13 @@ public final class DeliveryJob {
     @FunctionalInterface
     public interface Task {
 
-        /** Delivers the event once, and passes each call through the watch. */
+        /** Delivers the event once, and reports the beginning and end of each call to {@code supervision}. */
         Next run(CallSupervision supervision);
 
         /** A call has ignored its interrupt, and counts as failed. Another thread runs the task again, without waiting for it. */
         default void timedOut(Call call, CallTimeoutException cause) {}
 
-        /** How many events it can add to a batch: its own, and later ones of its aggregate that have no job yet. */
+        /** How many events the task can add to a batch: its own, and later ones of its aggregate that have no job yet. */
         default int batchable(int most) {
             return 0;
         }
@@ -30,7 +30,7 @@ public final class DeliveryJob {
             return null;
         }
 
-        /** Whether it may block from the start, so that a spare thread takes its place at once. */
+        /** Whether the task may block from the start, so that a spare thread replaces its thread at once. */
         default boolean needsSpareThread() {
             return false;
         }
@@ -41,17 +41,17 @@ public final class DeliveryJob {
 
         static final Next AGAIN_SOON = retryAfter(Duration.ofSeconds(1).toNanos());
 
-        /** The action runs once the thread and the lane are free, and must not block. */
+        /** Finishes the job. {@code action} runs once the thread and the lane are free, and must not block. */
         public static Next finish(Runnable action) {
             return new Next(action, null, 0);
         }
 
-        /** The same, but later jobs of the lane wait until the stage has completed normally. */
+        /** Finishes the job with {@code action}, but later jobs of its lane wait until {@code laneFree} has completed normally. */
         public static Next finish(Runnable action, CompletionStage<?> laneFree) {
             return new Next(action, laneFree, 0);
         }
 
-        /** Frees the thread, but keeps later jobs of the lane waiting. */
+        /** Runs the job again after a delay. Its thread is free meanwhile, but later jobs of its lane wait. */
         public static Next retryAfter(long nanos) {
             return new Next(null, null, nanos);
         }
@@ -66,10 +66,10 @@ public final class DeliveryJob {
     long dueAt;
     boolean cancelled;
 
-    /** It has been run, singly or in a batch. */
+    /** Whether the job has been run, singly or in a batch. */
     boolean tried;
 
-    /** Set while it waits until its consumer can take a call, and tells whether that wait is over. */
+    /** The condition that ends the job's wait for its consumer; null unless the job is deferred. */
     @Nullable
     BooleanSupplier deferredUntil;
 
@@ -87,7 +87,7 @@ public final class DeliveryJob {
         return Objects.equals(task.batchKey(), other.task.batchKey());
     }
 
-    /** A job that has been tried runs singly. */
+    /** How many events the job can add to a batch; none once it has been tried or cancelled. */
     int batchable(int most) {
         return tried || cancelled ? 0 : task.batchable(most);
     }

@@ -4,15 +4,14 @@ package org.eeoutbox.relay.delivery.schedule;
 @FunctionalInterface
 public interface JobGate {
 
-    /** A job that may not start takes no thread and no capacity, until {@link JobSource#askGateAgain} is called. */
+    /** Whether a job may start. If not, it is held back without a thread or capacity until {@link JobSource#askGateAgain} is called. */
     boolean mayStart(DeliveryJob.Task task, JobSource source);
 
     /** A run has outlasted {@code slow-after}. */
     default void becameSlow(DeliveryJob.Task task) {}
 
-    /** A run's consumer is at fault, and the run no longer takes one of the channel's threads. It may not have been slow before. */
+    /** Reports that a run has moved to a dedicated thread because its consumer is slow. The run itself need not have been slow yet. */
     default void movedToDedicatedThread(DeliveryJob.Task task, boolean wasSlow) {}
 
-    /** A run has ended. */
     default void ended(DeliveryJob.Task task, boolean wasSlow) {}
 }

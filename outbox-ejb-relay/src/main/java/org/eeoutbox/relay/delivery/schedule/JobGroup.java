@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 record JobGroup(List<List<DeliveryJob>> lanes, int events, Batcher.Batch batch) {
 
     /**
-     * Takes the jobs that are waiting now, and never waits for more. Null if the first is to run singly.
+     * Forms a batch from the jobs that are ready now, and never waits for more. Null if {@code first} is to run singly.
      *
-     * @param idleThreads get their share of the ready jobs
+     * @param idleThreads the number of other threads for which a share of the ready jobs is left
      */
     static @Nullable JobGroup gather(DeliveryJob first, Lanes waiting, Batcher batcher, int idleThreads) {
         int size = batcher.size();
@@ -51,7 +51,7 @@ record JobGroup(List<List<DeliveryJob>> lanes, int events, Batcher.Batch batch) 
         return lanes.stream().anyMatch(lane -> lane.contains(job));
     }
 
-    /** The jobs that were ready. */
+    /** The first job of each lane in the batch. */
     List<DeliveryJob> heads() {
         return lanes.stream().map(lane -> lane.get(0)).toList();
     }

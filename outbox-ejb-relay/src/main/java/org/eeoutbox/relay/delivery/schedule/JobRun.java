@@ -19,31 +19,31 @@ final class JobRun {
     /** How long an interrupted call gets to return before its event goes on without it. */
     private static final long ABANDON_NANOS = 1_000_000_000;
 
-    /** Of a batch, the first. */
+    /** The job that is run, or the first job of a batch. */
     final DeliveryJob job;
 
     final @Nullable JobGroup group;
     final Thread thread;
 
-    /** One of its jobs was cancelled, or it is a batch that has taken too long. */
+    /** Whether one of the run's jobs was cancelled, or the run is a batch that has taken too long. */
     boolean cancelled;
 
-    /** Another thread has been told to roll back its batch. */
+    /** Whether another thread is rolling back this run's batch. */
     boolean aborting;
 
-    /** One of its calls has been slow, so its thread no longer counts towards the concurrency. */
+    /** Whether the run no longer counts towards the concurrency, because it is slow or is expected to be. */
     boolean replaced;
 
-    /** Its jobs have gone to other threads, so its own result no longer counts. */
+    /** Whether the run's jobs have gone to other threads, so that its own result is ignored. */
     boolean abandoned;
 
-    /** Its call was left behind, and a {@link CopyCheck} watches the parked copy of its event. */
+    /** Whether the event was parked during this run's call, and a {@link CopyCheck} watches the copy. */
     boolean hasCopy;
 
-    /** It is slow, and its consumer's threads rather than the channel's spare ones make up for it. */
+    /** Whether the run's thread is dedicated to its consumer, so that replacing it uses none of the channel's spare threads. */
     boolean onDedicatedThread;
 
-    /** Set if its job is to wait for a consumer afterwards; see {@link CallSupervision#defer}. */
+    /** The condition for which the job waits after this run, if any; see {@link CallSupervision#defer}. */
     @Nullable
     BooleanSupplier deferredUntil;
 
@@ -73,7 +73,7 @@ final class JobRun {
         return group == null ? job.equals(other) : group.has(other);
     }
 
-    /** Its jobs no longer count against the capacity of their sources. */
+    /** Stops counting the run's jobs against the capacity of their sources. */
     void unload() {
         (group == null ? List.of(job) : group.heads()).forEach(head -> head.source.load.decrementAndGet());
     }
@@ -82,7 +82,7 @@ final class JobRun {
         return group == null ? Phase.CALLING : group.batch().phase();
     }
 
-    /** Whether it is a batch that has held its events for so long. A commit gets that time again, and what follows has no limit. */
+    /** Whether the run is a batch whose calls together, or whose commit, have outlasted {@code limit}. A committed batch has no limit. */
     boolean isSlowBatch(Duration limit, long now) {
         return group != null
                 && switch (phase()) {
@@ -92,12 +92,12 @@ final class JobRun {
                 };
     }
 
-    /** After a batch's commit, the callbacks of all its calls run in turn, and each would have had the timeout to itself. */
+    /** Whether the current call has outlasted {@code timeout}. The callbacks after a batch's commit get that time once for each call. */
     boolean hasTimedOut(Duration timeout, long now) {
         return exceeds(phase() == Phase.COMMITTED ? timeout.multipliedBy(calls) : timeout, now);
     }
 
-    /** Reports how long its events have taken, unless it has made no call. A consumer that runs apart joins no batch. */
+    /** Reports the run's duration to the batcher. A run without a call, or on a dedicated thread, counts as no events. */
     void reportTo(Batcher batcher, long now) {
         batcher.observe(onDedicatedThread ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
     }
@@ -113,7 +113,7 @@ final class JobRun {
         reportedMinute = -1;
     }
 
-    /** Counts the time of its current call, unless that has left the channel's threads. */
+    /** Adds the current call's duration to {@code times}, unless it runs on a dedicated thread. */
     void addCallTo(CallTimes times, long now) {
         if (call != null && !onDedicatedThread) {
             times.add(call.consumer(), now - startedAt);
@@ -129,7 +129,7 @@ final class JobRun {
         return Optional.ofNullable(call);
     }
 
-    /** Those of its latest call. */
+    /** The terms of the run's latest call. */
     CallTerms terms() {
         return terms;
     }
@@ -138,17 +138,19 @@ final class JobRun {
         return call != null && call.consumer().equals(name);
     }
 
-    /** Whether its current call is to leave the channel's threads now. */
     boolean mustMoveToDedicatedThread(long now) {
         return call != null && terms.needsDedicatedThread(now - startedAt) && !onDedicatedThread;
     }
 
-    /** Whether its job is to go on now without its current call. */
+    /** Whether the job should now go on without its hanging call, on another thread. */
     boolean mustLeaveCallBehind() {
         return call != null && group == null && !abandoned && !interrupted && terms.isLeftBehind();
     }
 
-    /** Whether the current call has taken so long, or else the work since the last call, which may wait for a lock or a connection. */
+    /**
+     * Whether the current call has outlasted {@code limit}. Between calls, the work since the last call is timed, since it can
+     * block too.
+     */
     boolean exceeds(Duration limit, long now) {
         return now - startedAt >= limit.toNanos();
     }
@@ -184,7 +186,7 @@ final class JobRun {
         interrupt("its event was discarded, repaired or taken by another node", now);
     }
 
-    /** Whether its call was left behind, and can still commit. */
+    /** Whether the job has gone on without this run's call, which is still running and can commit. */
     boolean isLeftBehind() {
         return abandoned && call != null && !interrupted;
     }
@@ -198,7 +200,7 @@ final class JobRun {
         }
     }
 
-    /** Its batch was not rolled back, so the call gets another second. */
+    /** Records that the batch could not be rolled back, so that the watchdog tries again in a second. */
     void abortLater(long now) {
         aborting = false;
         interruptedAt = now;
@@ -210,12 +212,12 @@ final class JobRun {
         return call != null && interrupted && now - interruptedAt >= ABANDON_NANOS;
     }
 
-    /** The same, while its jobs still wait for it. */
+    /** Whether the call has ignored its interrupt while the run's jobs still wait for it. */
     boolean mustBeAbandoned(long now) {
         return ignoresInterrupt(now) && !abandoned && !aborting;
     }
 
-    /** Whether its job has gone on without a call of the same method with the same event, which must not be overtaken. */
+    /** Whether this run was abandoned and is still calling the same method with the same event as {@code other}, which must then wait. */
     boolean isAbandonedIn(Call other) {
         return abandoned
                 && (group != null || !job.cancelled)

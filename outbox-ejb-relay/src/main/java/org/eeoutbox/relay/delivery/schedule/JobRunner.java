@@ -3,14 +3,14 @@ package org.eeoutbox.relay.delivery.schedule;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.consumer.Call;
 
-/** Runs a task, and keeps its run up to date with its calls. Confined to the run's thread. */
+/** Runs a job's task, and records the beginning and end of each call in its {@link JobRun}. Confined to the run's thread. */
 final class JobRunner implements Runnable, CallSupervision {
 
     private final ChannelJobs jobs;
     private final Watchdog watchdog;
     private final JobRun run;
 
-    /** Stays if the task throws, which is a defect or a lack of memory. */
+    /** What follows the run. If the task throws, through a defect or a lack of memory, the job is tried again soon. */
     private DeliveryJob.Next next = DeliveryJob.Next.AGAIN_SOON;
 
     JobRunner(ChannelJobs jobs, Watchdog watchdog, JobRun run) {

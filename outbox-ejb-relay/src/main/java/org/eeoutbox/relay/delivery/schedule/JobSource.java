@@ -6,14 +6,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** A submitter of jobs. Each may keep all threads busy, and they take turns. */
+/**
+ * Submits jobs to a {@link Scheduler}, and tracks how many more could start. Each source may keep all threads busy, and sources
+ * take turns.
+ */
 public final class JobSource {
 
     private final ChannelJobs jobs;
     private final Batcher batching;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /** The number of its jobs that are ready, deferred, or running and not slow. */
+    /** The number of this source's jobs that are ready, deferred, or running and not slow. */
     final AtomicInteger load = new AtomicInteger();
 
     private final AtomicInteger deferred = new AtomicInteger();
@@ -30,7 +33,10 @@ public final class JobSource {
         return job;
     }
 
-    /** Ends the wait of some of its jobs, for their delay or for the gate. The predicate runs under the lock. */
+    /**
+     * Makes this source's postponed and held-back jobs ready if they match {@code which}. The predicate runs under the
+     * scheduler's lock.
+     */
     public void retryNow(Predicate<DeliveryJob.Task> which) {
         Predicate<DeliveryJob> own = job -> job.source.equals(this) && which.test(job.task);
         jobs.locked(() -> {
@@ -39,7 +45,7 @@ public final class JobSource {
         });
     }
 
-    /** Has the gate asked again about some jobs that it has refused, also those of other sources. */
+    /** Offers the held-back jobs that match {@code which} to the {@link JobGate} again, including the jobs of other sources. */
     public void askGateAgain(Predicate<DeliveryJob.Task> which) {
         jobs.locked(() -> jobs.lanes.releaseHeldBack(job -> which.test(job.task)));
     }
@@ -49,12 +55,12 @@ public final class JobSource {
         return jobs.read(() -> jobs.lanes.has(lane));
     }
 
-    /** Whether some of its jobs wait until their consumer can take a call. */
+    /** Whether any of this source's jobs wait until their consumer can accept a call. */
     public boolean hasDeferredJobs() {
         return deferred.get() > 0;
     }
 
-    /** How many more of its jobs could start now. */
+    /** How many more jobs of this source could start now. */
     public int capacity() {
         // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
         int busy = load.get();

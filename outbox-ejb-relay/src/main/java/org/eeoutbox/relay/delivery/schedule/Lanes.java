@@ -49,7 +49,7 @@ final class Lanes {
         return ready.poll();
     }
 
-    /** The first ready job that can join the batch of another. */
+    /** Removes and returns the first ready job that can share a batch with {@code first}. */
     @Nullable
     DeliveryJob pollBatchable(DeliveryJob first) {
         for (Iterator<DeliveryJob> jobs = ready.iterator(); jobs.hasNext(); ) {
@@ -66,7 +66,7 @@ final class Lanes {
         return ready.size();
     }
 
-    /** The jobs of a lane, from its first. */
+    /** All jobs in the lane of {@code first}, in order. */
     Iterable<DeliveryJob> of(DeliveryJob first) {
         return requireNonNull(lanes.get(first.lane));
     }
@@ -76,7 +76,7 @@ final class Lanes {
         finish(job, 1);
     }
 
-    /** Removes so many of a lane's jobs, or none, and lets the next run. */
+    /** Removes the first {@code jobs} jobs of a lane, which may be none, and lets the next run. */
     void finish(DeliveryJob first, int jobs) {
         Queue<DeliveryJob> lane = requireNonNull(lanes.get(first.lane));
         for (int i = 0; i < jobs; i++) {
@@ -110,7 +110,7 @@ final class Lanes {
         early.forEach(this::makeReady);
     }
 
-    /** Sets a job aside that was about to run. Its lane waits with it. */
+    /** Holds back a job that the {@link JobGate} has refused. The later jobs of its lane wait too. */
     void holdBack(DeliveryJob job) {
         heldBack.add(job);
     }

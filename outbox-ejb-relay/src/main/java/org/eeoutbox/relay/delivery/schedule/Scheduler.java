@@ -14,14 +14,14 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the jobs of one channel on managed threads: in order within a lane, and concurrently across jobs.lanes. One more thread ends
- * the delays, starts spare threads and runs the {@link Watchdog}. Thread-safe.
+ * Runs the jobs of one channel on managed threads: in order within a lane, such as an aggregate, and concurrently across lanes.
+ * One more thread, the supervisor, ends the delays, starts spare threads and runs the {@link Watchdog}. Thread-safe.
  */
 public final class Scheduler {
 
     private static final long TICK_NANOS = 100_000_000;
 
-    /** A deferred job runs again after so long at the latest, and so notices what else has happened to its event. */
+    /** A deferred job runs again after this time at the latest, and so notices what else has happened to its event. */
     private static final long MAX_DEFERRAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final ConsumerSettings settings;
@@ -59,7 +59,7 @@ public final class Scheduler {
         return source;
     }
 
-    /** Before this, jobs wait and there is no capacity. */
+    /** Starts the threads. Until then, submitted jobs wait and the sources have no capacity. */
     public void start() {
         supervisor.start();
     }
@@ -76,7 +76,7 @@ public final class Scheduler {
         return settings;
     }
 
-    /** The clock by which it delays and times jobs. */
+    /** The nanosecond clock by which jobs are delayed and timed. */
     public LongSupplier clock() {
         return jobs.clock;
     }
@@ -96,7 +96,6 @@ public final class Scheduler {
         return jobs.read(() -> jobs.runs.isEmpty() ? Optional.empty() : jobs.times.busiest());
     }
 
-    /** How many calls have left the channel's threads because of their consumer's trouble. */
     public int callsOnDedicatedThreads() {
         return jobs.threads.dedicated();
     }
@@ -131,7 +130,7 @@ public final class Scheduler {
         }
     }
 
-    /** Null if this thread is to end. */
+    /** Waits for the next job or batch. Null if the current thread is to end. */
     private @Nullable JobRun take() {
         jobs.lock.lock();
         try {
@@ -161,7 +160,7 @@ public final class Scheduler {
         }
     }
 
-    /** Sets aside the jobs that the gate refuses. The supervisor announces the capacity that they free. */
+    /** The next ready job that the gate admits. Refused jobs are held back, and the supervisor announces the capacity that they free. */
     private @Nullable DeliveryJob nextJob() {
         DeliveryJob job = jobs.lanes.poll();
         while (job != null && !gate.mayStart(job.task, job.source)) {
@@ -277,7 +276,7 @@ public final class Scheduler {
         }
     }
 
-    /** No further call begins. */
+    /** Lets no further call begin. Running calls continue. */
     public void stop() {
         jobs.locked(() -> {
             jobs.stopped = true;

@@ -10,13 +10,13 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
 
 /**
- * Watches how long the runs of one scheduler take. It gives a slow call's place to another thread, interrupts a call after its
- * timeout, and takes the job from a call that ignores the interrupt. Guarded by the scheduler's lock.
+ * Watches how long the runs of one scheduler take. It replaces a slow call's thread, interrupts a call after its timeout, and
+ * abandons a run whose call ignores the interrupt. Guarded by the scheduler's lock.
  *
- * <p>It needs none of the scheduler's threads, since all of them may be blocked by the run that it has to end.
+ * <p>The watchdog needs none of the threads that run jobs, since all of them may be blocked by the run that it has to end.
  *
- * <p>A batch's commit is watched like a call, under the name of the batch's last event. Once it has succeeded, only {@code
- * timeout} can interrupt the synchronizations that follow it, and they get that time for each event of the batch. A batch
+ * <p>A batch's commit is watched like a call, under the name of the batch's last event. Once it has succeeded, only
+ * {@code timeout} can interrupt the synchronizations that follow it, and they get that time for each event of the batch. A batch
  * that waits in the inbox for another transaction gives up after {@code slow-after}.
  */
 final class Watchdog {
@@ -35,7 +35,7 @@ final class Watchdog {
         this.limiter = new LogLimiter(jobs.clock);
     }
 
-    /** Starts to time a call, unless it would overtake its own earlier call, which is still running on another thread. */
+    /** Starts to time a call, unless its run is cancelled or an earlier call with the same event is still running on another thread. */
     CallSupervision.Admission begin(JobRun run, Call call, CallTerms terms, long now) {
         if (jobs.stopped || run.cancelled || run.job.cancelled || run.isSlowBatch(settings.slowAfter(), now)) {
             return CallSupervision.Admission.CANCELLED;
@@ -100,13 +100,13 @@ final class Watchdog {
         }
     }
 
-    /** Gives a run's place to a spare thread. */
+    /** Lets a spare thread replace a slow run's thread. */
     void replace(JobRun run) {
         freePlace(run);
         gate.becameSlow(run.job.task);
     }
 
-    /** Gives a run's place to a thread of its consumer's own, which leaves the spare threads to the other consumers. */
+    /** Dedicates a run's thread to its consumer if the call asks for that. Its replacement uses none of the channel's spare threads. */
     private void dedicateThreadIfDue(JobRun run, long now) {
         if (run.mustMoveToDedicatedThread(now)) {
             gate.movedToDedicatedThread(run.job.task, run.replaced);
@@ -145,8 +145,8 @@ final class Watchdog {
     }
 
     /**
-     * The same for the jobs of a batch. They would only wait for its locks, so a new thread releases those first. While that
-     * is not done, the jobs stay with the batch, and it is tried again every second.
+     * Hands the jobs of a stuck batch to other threads. They would only wait for the batch's locks, so a new thread releases
+     * those first. Until that succeeds, the jobs stay with the batch, and the release is tried every second.
      */
     private void abort(JobRun run, JobGroup group) {
         batcher.pause();
@@ -173,7 +173,7 @@ final class Watchdog {
         }
     }
 
-    /** What ends a hanging call, given the timeout that is set. */
+    /** The log's advice on ending hanging calls, which depends on whether a timeout is set. */
     private String advice() {
         return settings.timeout()
                 .map(limit -> "'" + settings.timeoutKey() + "' interrupts a call after " + LogText.of(limit)
