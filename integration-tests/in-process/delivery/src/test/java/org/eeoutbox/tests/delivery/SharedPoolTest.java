@@ -57,6 +57,34 @@ class SharedPoolTest extends SickConsumerCase {
         assertThat(CALLS).doesNotHaveDuplicates();
     }
 
+    /** Twelve hanging calls use up the share of the pool that slow calls get, so each further call needs part of the reserve. */
+    @Test
+    void soundEventsPassFourHangingOnesOnEachOfThreeChannels() {
+        List<String> channels = List.of("orders", "returns", "refunds");
+        SickConsumers.service = (event, metadata) -> {
+            if (event.startsWith("hanging")) {
+                answer.acquire();
+            }
+        };
+        Nodes.Node node = nodes.start();
+        for (int round = 1; round <= 2; round++) {
+            for (String channel : channels) {
+                fire(channel, aggregates("hanging-" + round + channel, 2), 1);
+            }
+            int hanging = 6 * round;
+            passTimeUntil(SLOW_AFTER, () -> answer.getQueueLength() == hanging);
+            nodes.advance(SLOW_AFTER);
+            node.awaitWatchdog();
+
+            for (String channel : channels) {
+                List<String> sound = aggregates("sound-" + round + channel, 3);
+                fire(channel, sound, 1);
+                passTimeUntil(SLOW_AFTER, () -> SickConsumers.billed().containsAll(events(sound, 1)));
+            }
+            assertThat(answer.getQueueLength()).as("calls that still hang").isEqualTo(hanging);
+        }
+    }
+
     private static void takeAtOnce(int connections) throws Exception {
         if (connections > 0) {
             try (Connection connection =
