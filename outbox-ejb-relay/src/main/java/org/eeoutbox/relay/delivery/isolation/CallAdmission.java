@@ -29,6 +29,7 @@ public final class CallAdmission {
         HOLD_BACK,
         /** The event waits in the database, where it does not delay other tenants. */
         POSTPONE,
+        /** The retry waits for the circuit breaker. */
         CIRCUIT_OPEN,
         /** The pool's free connections have to be counted before there is an answer. */
         UNKNOWN
@@ -55,68 +56,131 @@ public final class CallAdmission {
 
     synchronized Answer decide(ConsumerTurn turn) {
         long now = clock.getAsLong();
-        CallSubject subject = turn.subject;
-        ConsumerState state = turn.consumer.state(subject.tenant());
-        CallHistory history = turn.consumer.find(subject.tenant());
-        if (subject.kind() == CallSubject.Kind.EVENT && state.parksEvents() && !turn.probesDirectly) {
+        ConsumerState state = turn.state();
+        if (isParkedBeforeFirstCall(turn, state)) {
             return Answer.PARK;
         }
-        if (turn.lastAttempt && turn.consumer.isUndecided(subject.tenant())) {
+        if (lastAttemptWaits(turn)) {
             return Answer.HOLD_BACK;
         }
-        if (subject.isRetry() && history != null) {
-            if (state == ConsumerState.OPEN && !history.breaker.mayProbe(subject.row(), now)) {
-                return Answer.CIRCUIT_OPEN;
-            }
-            if (now - history.retriesPausedUntil < 0) {
-                return Answer.HOLD_BACK;
-            }
+        if (waitsForBreaker(turn, state, now)) {
+            return Answer.CIRCUIT_OPEN;
         }
-        return running.size() < limits.concurrency() ? Answer.BEGIN : besideOtherCalls(turn, now);
+        if (retriesArePaused(turn, now)) {
+            return Answer.HOLD_BACK;
+        }
+        if (running.size() < limits.concurrency()) {
+            return Answer.BEGIN; // Rules 1, 2 and 5 refuse nothing below this number.
+        }
+        return decideBesideOtherCalls(turn, now);
     }
 
-    private Answer besideOtherCalls(ConsumerTurn turn, long now) {
-        List<ConsumerTurn> own = select(running, call -> call.consumer.equals(turn.consumer));
-        List<ConsumerTurn> alike = select(own, turn::isLike);
-        List<ConsumerTurn> young = select(own, call -> turn.sharesHistoryWith(call) && !call.isSlow(now));
+    private Answer decideBesideOtherCalls(ConsumerTurn turn, long now) {
+        List<ConsumerTurn> ofConsumer = select(running, call -> call.consumer.equals(turn.consumer));
+        List<ConsumerTurn> ofTenant = select(ofConsumer, turn::sharesHistoryWith);
+        List<ConsumerTurn> alike = select(ofTenant, turn::isLike);
+        List<ConsumerTurn> young = select(ofTenant, call -> !call.isSlow(now));
         boolean expectedSlow = alike.stream().anyMatch(call -> call.onDedicatedThread || call.isSlow(now));
-        if (own.size() >= limits.mostCalls() - (expectedSlow ? limits.concurrency() : 0)
-                || backsOff(turn, alike, now)) {
-            return refuse(turn, /* briefly= */ false);
+
+        if (isOutOfThreads(ofConsumer, expectedSlow) || backsOff(turn, alike, now)) {
+            return longWait(turn);
         }
-        if (young.size() >= limits.concurrency()) {
-            boolean behindRetries = young.stream().anyMatch(call -> call.onDedicatedThread && call.subject.isRetry());
-            return refuse(turn, turn.subject.isCopy() || !behindRetries);
+        if (isAtConcurrency(young)) {
+            return isBehindRetries(turn, young) ? longWait(turn) : shortWait(turn);
         }
-        boolean probablySound = alike.isEmpty()
-                || (!turn.subject.isRetry()
-                        && own.stream().anyMatch(call -> call.besideQuickSuccess && turn.sharesHistoryWith(call)));
-        Room room = needsPool(turn.consumer, now) && turn.subject.usesDefaultPool()
-                ? pool.room(!probablySound)
-                : Room.ENOUGH;
-        if (room == Room.NONE && pool.isShort(!probablySound) && own.stream().anyMatch(call -> call.isSlow(now))) {
-            turn.consumer.log.poolReserved(own.size());
-        }
-        return switch (room) {
+        boolean behindQuickCalls = !alike.isEmpty() && !expectedSlow;
+        return switch (roomInPool(turn, ofConsumer, ofTenant, now)) {
             case ENOUGH -> Answer.BEGIN;
             case UNKNOWN -> Answer.UNKNOWN;
-            case NONE -> refuse(turn, !alike.isEmpty() && !expectedSlow);
+            case NONE -> behindQuickCalls ? shortWait(turn) : longWait(turn);
         };
     }
 
-    /**
-     * Calls may never return, so the last threads are spent ever more slowly while nothing succeeds. First calls get half of the spare
-     * threads at the usual pace, since a few hanging events in a row are no outage.
-     */
-    private boolean backsOff(ConsumerTurn turn, List<ConsumerTurn> alike, long now) {
-        List<ConsumerTurn> unanswered = select(alike, call -> !call.precedesSuccess);
-        int beyond =
-                unanswered.size() - limits.concurrency() - (turn.subject.isRetry() ? 0 : limits.spareThreads() / 2);
-        double wait = limits.slowAfter().toNanos() * Math.pow(BACK_OFF_FACTOR, beyond);
-        return limits.parks() && beyond > 0 && unanswered.stream().anyMatch(call -> now - call.startedAt < wait);
+    /** Rule 1: a consumer has at most {@code concurrency} calls that are younger than {@code slow-after}. */
+    private boolean isAtConcurrency(List<ConsumerTurn> young) {
+        return young.size() >= limits.concurrency();
     }
 
-    /** Other consumers' slow calls count as its own until it has succeeded beside them, since it may hang for the same reason. */
+    /** Rule 2: slow calls may use the spare threads. A call that is not expected to be slow may use {@code concurrency} more. */
+    private boolean isOutOfThreads(List<ConsumerTurn> ofConsumer, boolean expectedSlow) {
+        int limit = expectedSlow ? limits.concurrency() + limits.spareThreads() : limits.mostCalls();
+        return ofConsumer.size() >= limit;
+    }
+
+    /** Rule 2: while no call succeeds, further calls begin at growing intervals, since they may never return. */
+    private boolean backsOff(ConsumerTurn turn, List<ConsumerTurn> alike, long now) {
+        List<ConsumerTurn> sinceLastSuccess = select(alike, call -> !call.precedesSuccess);
+        int withoutBackOff = limits.concurrency();
+        if (!turn.subject.isRetry()) {
+            withoutBackOff += limits.spareThreads() / 2; // A few hanging events in a row are no outage.
+        }
+        int excess = sinceLastSuccess.size() - withoutBackOff;
+        if (!limits.parks() || excess <= 0) {
+            return false;
+        }
+        double interval = limits.slowAfter().toNanos() * Math.pow(BACK_OFF_FACTOR, excess);
+        return sinceLastSuccess.stream().anyMatch(call -> now - call.startedAt < interval);
+    }
+
+    /** Rule 3: while a consumer is diverted or its breaker is open, a new event is parked, and its copy gets the first call. */
+    private static boolean isParkedBeforeFirstCall(ConsumerTurn turn, ConsumerState state) {
+        return turn.subject.kind() == CallSubject.Kind.EVENT && state.parksEvents() && !turn.probesDirectly;
+    }
+
+    /** Rule 4: a last attempt waits while the circuit breaker may be about to open. */
+    private static boolean lastAttemptWaits(ConsumerTurn turn) {
+        return turn.lastAttempt && turn.consumer.isUndecided(turn.subject.tenant());
+    }
+
+    /** Rule 4: while the circuit breaker is open, only an occasional retry is tried. */
+    private static boolean waitsForBreaker(ConsumerTurn turn, ConsumerState state, long now) {
+        if (!turn.subject.isRetry() || state != ConsumerState.OPEN) {
+            return false;
+        }
+        CallHistory history = turn.history();
+        return history != null && !history.breaker.mayProbe(turn.subject.row(), now);
+    }
+
+    /** Rule 4: retries pause after slow failures. */
+    private static boolean retriesArePaused(ConsumerTurn turn, long now) {
+        CallHistory history = turn.history();
+        return turn.subject.isRetry() && history != null && now - history.retriesPausedUntil < 0;
+    }
+
+    /** Rule 4: a new event, and with it the channel's other consumers, must not wait for slow retries. */
+    private static boolean isBehindRetries(ConsumerTurn turn, List<ConsumerTurn> young) {
+        return !turn.subject.isCopy()
+                && young.stream().anyMatch(call -> call.onDedicatedThread && call.subject.isRetry());
+    }
+
+    /** Rule 5: a call beyond {@code concurrency} must leave free connections for the application. Logs a lasting shortage. */
+    private Room roomInPool(ConsumerTurn turn, List<ConsumerTurn> ofConsumer, List<ConsumerTurn> ofTenant, long now) {
+        if (!turn.subject.usesDefaultPool() || !needsPool(turn.consumer, now)) {
+            return Room.ENOUGH;
+        }
+        boolean keepWholeReserve = !isUnlikelyToHang(turn.subject.isRetry(), ofTenant);
+        Room room = pool.room(keepWholeReserve);
+        boolean hasSlowCalls = ofConsumer.stream().anyMatch(call -> call.isSlow(now));
+        if (room == Room.NONE && hasSlowCalls && pool.isShort(keepWholeReserve)) {
+            turn.consumer.log.poolReserved(ofConsumer.size());
+        }
+        return room;
+    }
+
+    /**
+     * Rule 5: a call may use half of the pool's reserve if no call like it is running. So may a first call, once a quick success
+     * has shown that the running calls hang because of their own events.
+     */
+    private static boolean isUnlikelyToHang(boolean retry, List<ConsumerTurn> others) {
+        boolean noneAlike = others.stream().noneMatch(call -> call.subject.isRetry() == retry);
+        boolean serviceWorks = others.stream().anyMatch(call -> call.besideQuickSuccess);
+        return noneAlike || (!retry && serviceWorks);
+    }
+
+    /**
+     * Rule 5: whether a consumer's next call is beyond {@code concurrency}. Other consumers' slow calls count too, until this
+     * consumer has succeeded beside them, since it may hang for the same reason.
+     */
     private boolean needsPool(ConsumerIsolation consumer, long now) {
         long slowAfter = limits.slowAfter().toNanos();
         Predicate<ConsumerTurn> own = call -> call.consumer.equals(consumer);
@@ -126,24 +190,32 @@ public final class CallAdmission {
                 && select(running, own.or(doubtful)).size() >= limits.concurrency();
     }
 
-    /** Where an event waits. A brief wait is for a call that is not slow. */
-    private Answer refuse(ConsumerTurn turn, boolean briefly) {
-        CallSubject subject = turn.subject;
-        ConsumerState state = turn.consumer.state(subject.tenant());
-        CallHistory history = turn.consumer.find(subject.tenant());
-        if (subject.kind() == CallSubject.Kind.EVENT && limits.diverts() && state != ConsumerState.HEALTHY) {
-            boolean merelySlow = history != null && history.toleratedNanos > 0;
-            if (state.parksEvents() || !(briefly || merelySlow)) {
-                return Answer.PARK;
-            }
+    /** Chooses where an event waits for calls that are expected to end soon: in memory, unless its consumer's events are being parked. */
+    private Answer shortWait(ConsumerTurn turn) {
+        if (turn.state().parksEvents() && (mayDivert(turn) || turn.subject.hasTenant())) {
+            return longWait(turn);
         }
-        if (briefly && !(subject.hasTenant() && state.parksEvents())) {
-            return Answer.DEFER;
+        return Answer.DEFER;
+    }
+
+    /** Chooses whether an event behind calls that may never return is parked, waits in the database, or waits in memory. */
+    private Answer longWait(ConsumerTurn turn) {
+        CallSubject subject = turn.subject;
+        ConsumerState state = turn.state();
+        CallHistory history = turn.history();
+        boolean merelySlow = history != null && history.toleratedNanos > 0;
+        boolean unhealthy = state.parksEvents() || (state == ConsumerState.WATCHED && !merelySlow);
+        if (unhealthy && mayDivert(turn)) {
+            return Answer.PARK;
         }
         if (subject.isRetry()) {
             return Answer.HOLD_BACK;
         }
         return subject.hasTenant() ? Answer.POSTPONE : Answer.DEFER;
+    }
+
+    private boolean mayDivert(ConsumerTurn turn) {
+        return limits.diverts() && turn.subject.kind() == CallSubject.Kind.EVENT;
     }
 
     /** Decides on a turn, and records it as running if it may begin. {@link #leave} must then follow. Blocks while the pool is counted. */
@@ -166,7 +238,7 @@ public final class CallAdmission {
                 reserve(turn);
             }
             running.add(turn);
-            ConsumerState state = turn.consumer.state(subject.tenant());
+            ConsumerState state = turn.state();
             if (subject.isRetry() && state == ConsumerState.OPEN) {
                 turn.consumer.touch(subject.tenant()).breaker.probe(subject.row(), turn.startedAt);
             }
@@ -210,9 +282,8 @@ public final class CallAdmission {
         int ownLost = select(own, lost::contains).size();
         boolean noThread = ownLost >= threads
                 || select(lost, call -> !call.onDedicatedThread).size() >= threads;
-        boolean probablySound = own.stream().anyMatch(call -> call.besideQuickSuccess)
-                || own.stream().allMatch(call -> call.subject.isRetry());
-        boolean noConnection = pool.isShort(!probablySound) && needsPool(consumer, now);
+        boolean keepWholeReserve = !isUnlikelyToHang(/* retry= */ false, own);
+        boolean noConnection = pool.isShort(keepWholeReserve) && needsPool(consumer, now);
         return noThread || (ownLost == own.size() && noConnection) ? ownLost : 0;
     }
 

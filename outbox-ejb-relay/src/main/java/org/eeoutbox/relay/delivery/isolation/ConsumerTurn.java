@@ -12,6 +12,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.schedule.CallTerms;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One consumer's calls with one event or batch. A turn asks the {@link CallAdmission} whether the calls may begin, and reports
@@ -26,10 +27,19 @@ public final class ConsumerTurn implements CallTerms {
     // Guarded by the admission's lock.
     long startedAt;
     boolean lastAttempt;
+
+    /** Whether a diverted consumer is called with this new event, to test for recovery (rule 3). */
     boolean probesDirectly;
+
+    /** Whether a call like this one has succeeded since it began, so that it causes no back-off (rule 2). */
     boolean precedesSuccess;
+
+    /** Whether another call of the consumer and tenant succeeded quickly while this one was slow (rule 5). */
     boolean besideQuickSuccess;
+
+    /** Whether the {@link PoolReserve} counts this turn as holding a connection (rule 5). */
     boolean inReserve;
+
     boolean onDedicatedThread;
 
     volatile boolean stuck;
@@ -44,6 +54,19 @@ public final class ConsumerTurn implements CallTerms {
         this.consumer = consumer;
         this.subject = subject;
         this.admission = consumer.admission;
+    }
+
+    ConsumerState state() {
+        return consumer.state(subject.tenant());
+    }
+
+    @Nullable
+    CallHistory history() {
+        return consumer.find(subject.tenant());
+    }
+
+    public boolean isNewCopy() {
+        return subject.kind() == CallSubject.Kind.NEW_COPY;
     }
 
     boolean sharesHistoryWith(ConsumerTurn other) {
@@ -61,7 +84,7 @@ public final class ConsumerTurn implements CallTerms {
     /** Whether a failure of a call that begins now would use no attempt. */
     public boolean isFree() {
         synchronized (admission) {
-            return subject.kind() == DIVERTED_COPY || consumer.state(subject.tenant()) == ConsumerState.OPEN;
+            return subject.kind() == DIVERTED_COPY || state() == ConsumerState.OPEN;
         }
     }
 
