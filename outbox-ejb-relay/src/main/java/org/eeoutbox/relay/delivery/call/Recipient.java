@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxOrderException;
@@ -21,6 +20,7 @@ import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.TenantException;
 import org.eeoutbox.relay.consumer.TenantScope;
 import org.eeoutbox.relay.consumer.TypedConsumer;
+import org.eeoutbox.relay.delivery.crash.CrashGuard;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
@@ -163,71 +163,96 @@ public final class Recipient {
             selection = select(route.event(), route.scope(), attempt);
             if (selection.calls().isEmpty()) {
                 consumer.skip(selection.event().metadata(), route.scope());
+                return CallVerdict.DONE;
             }
         } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
             return classifier.afterCall(consumer, failedBeforeCall(route.event(), e), route);
         }
-        if (selection.calls().isEmpty()) {
-            return CallVerdict.DONE;
+        Optional<Failure> lateFailure = takeLateFailure(turn, attempt, selection);
+        if (lateFailure.isPresent()) {
+            return lateFailure.get();
         }
-        Supplier<Optional<Failure>> lateFailure = () -> subject.kind() == CallSubject.Kind.NEW_COPY && request.isEmpty()
-                ? lateFailures.take(selection.event())
-                : Optional.empty();
-        Optional<Failure> late = lateFailure.get();
-        if (late.isPresent()) {
-            return late.get();
-        }
-        if (!paused && !classifier.isStopping() && classifier.crashes().isSuspectRunning()) {
-            supervision.defer(() ->
-                    paused || classifier.isStopping() || !classifier.crashes().isSuspectRunning());
-            return CallVerdict.NotCalled.DEFERRED;
-        }
-        CallVerdict refusal = paused
-                ? CallVerdict.NotCalled.PAUSED
-                : turn.enter(attempt.last()).orElse(null);
-        if (refusal == CallVerdict.NotCalled.DEFERRED) {
-            supervision.defer(() -> paused || classifier.isStopping() || turn.isWaitOver());
-        }
-        if (refusal != null) {
-            boolean waits = refusal == CallVerdict.NotCalled.DEFERRED || refusal == CallVerdict.NotCalled.HELD_BACK;
-            return waits && classifier.isStopping() ? CallVerdict.ABANDONED : refusal;
+        Optional<CallVerdict> refusal = tryEnter(turn, attempt, supervision);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         try {
-            CallVerdict verdict =
-                    guarded(selection, progress, () -> callMethods(selection, route, turn, supervision, lateFailure));
-            return judged(verdict, turn, progress, route, attempt);
+            CallVerdict verdict = callUnderCrashGuard(
+                    selection, progress, () -> callMethods(selection, route, turn, supervision, attempt));
+            return completeVerdict(verdict, turn, progress, route, attempt);
         } finally {
             turn.leave();
         }
     }
 
-    /** An event that the guard postpones has had no call. One that it fails has had several, before the restart. */
-    private CallVerdict guarded(
-            TypedConsumer.Selection selection, ConsumerProgress progress, Supplier<CallVerdict> calls) {
-        boolean quarantines = parking != null || consumer.channel().isLocal();
-        BooleanSupplier cancelled = () -> paused || classifier.isStopping();
-        Supplier<CallVerdict> work = () -> {
-            progress.calling();
-            return calls.get();
-        };
-        // Every node calls a view with the same events, and would take the others' open calls for crashes.
-        Optional<CallVerdict> verdict = consumer.mayBeView()
-                ? classifier.crashes().unrecorded(cancelled, work)
-                : classifier.crashes().run(selection.calls().get(0), quarantines, cancelled, work);
-        verdict.ifPresent(any -> progress.calling());
-        return verdict.orElse(classifier.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.HELD_BACK);
+    /** Returns and forgets the failure of the call that was still running when this copy was parked. */
+    private Optional<Failure> takeLateFailure(ConsumerTurn turn, Attempt attempt, TypedConsumer.Selection selection) {
+        if (!turn.isNewCopy() || attempt.request().isPresent()) {
+            return Optional.empty();
+        }
+        return lateFailures.take(selection.event());
     }
 
-    private CallVerdict judged(
+    /** Returns why the consumer is not called now. If that is empty, {@link ConsumerTurn#leave} must follow. */
+    private Optional<CallVerdict> tryEnter(ConsumerTurn turn, Attempt attempt, CallSupervision supervision) {
+        if (waitsForCrashSuspect()) {
+            supervision.defer(() -> !waitsForCrashSuspect());
+            return Optional.of(CallVerdict.NotCalled.DEFERRED);
+        }
+        if (paused) {
+            return Optional.of(CallVerdict.NotCalled.PAUSED);
+        }
+        Optional<CallVerdict> refusal = turn.enter(attempt.last());
+        if (refusal.isEmpty()) {
+            return refusal;
+        }
+        boolean deferred = refusal.get() == CallVerdict.NotCalled.DEFERRED;
+        if (deferred) {
+            supervision.defer(() -> isPausedOrStopping() || turn.isWaitOver());
+        }
+        boolean waits = deferred || refusal.get() == CallVerdict.NotCalled.HELD_BACK;
+        return waits && classifier.isStopping() ? Optional.of(CallVerdict.ABANDONED) : refusal;
+    }
+
+    private boolean waitsForCrashSuspect() {
+        return !isPausedOrStopping() && classifier.crashes().isSuspectRunning();
+    }
+
+    private boolean isPausedOrStopping() {
+        return paused || classifier.isStopping();
+    }
+
+    /** Makes the calls, unless the crash guard holds the event back or fails it for killing the JVM. */
+    private CallVerdict callUnderCrashGuard(
+            TypedConsumer.Selection selection, ConsumerProgress progress, Supplier<CallVerdict> calls) {
+        CrashGuard crashes = classifier.crashes();
+        boolean quarantines = parking != null || consumer.channel().isLocal();
+        Supplier<CallVerdict> work = () -> {
+            progress.calling(); // Recorded first, since the event may be parked while the call is running.
+            return calls.get();
+        };
+        // Every node calls a view with the same events, and would mistake the other nodes' running calls for crashes.
+        Optional<CallVerdict> verdict = consumer.mayBeView()
+                ? crashes.unrecorded(this::isPausedOrStopping, work)
+                : crashes.run(selection.calls().get(0), quarantines, this::isPausedOrStopping, work);
+        if (verdict.isEmpty()) {
+            return classifier.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.HELD_BACK;
+        }
+        progress.calling(); // An event that the guard fails had its calls before the restart.
+        return verdict.get();
+    }
+
+    /** Checks whether an outage explains a failed call, and records the failure for the isolation rules. */
+    private CallVerdict completeVerdict(
             CallVerdict verdict, ConsumerTurn turn, ConsumerProgress progress, Route route, Attempt attempt) {
         if (!(verdict instanceof Failure failure) || !turn.hasCalled()) {
             return verdict;
         }
         // A consumer that knows this attempt to be the last may have compensated, for example with a refund.
-        CallVerdict judged = attempt.knownAsLast().get()
+        CallVerdict classified = attempt.knownAsLast().get()
                 ? classifier.afterFinalCall(failure, route)
                 : classifier.afterCall(consumer, failure, route);
-        return turn.failed(judged, progress);
+        return turn.failed(classified, progress);
     }
 
     /**
@@ -247,7 +272,7 @@ public final class Recipient {
             Route route,
             ConsumerTurn turn,
             CallSupervision supervision,
-            Supplier<Optional<Failure>> lateFailure) {
+            Attempt attempt) {
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
@@ -271,7 +296,7 @@ public final class Recipient {
                 turn.called(0, /* ignored= */ false);
             } else {
                 // A call that was left behind may have failed just before this one was admitted.
-                Optional<Failure> late = lateFailure.get();
+                Optional<Failure> late = takeLateFailure(turn, attempt, selection);
                 if (late.isPresent()) {
                     return supervision.end() ? late.get() : CallVerdict.ABANDONED;
                 }

@@ -31,7 +31,9 @@ public final class CallThreads {
     /** A container context for each thread that may exist. They are created in advance, since that takes a thread of the application. */
     private final Deque<Executor> contexts = new ArrayDeque<>();
 
+    /** The number of runs that no longer count towards the concurrency, because they are slow or are expected to be. */
     private int replaced;
+
     private long replacedChangedAt;
 
     /** The number of runs on dedicated threads. They count as {@link #replaced}, but use no spare thread. */

@@ -26,7 +26,7 @@ class CopyDeliveryTest {
         }
     }
 
-    /** An exception without an attempt is that of a republished copy. */
+    /** A copy that has an exception but no attempts has been republished. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             # attempts, error,    diverted, kind

@@ -317,7 +317,7 @@ class CrashGuardTest {
     }
 
     @Test
-    void callsAreHeldUntilASuspectEndsOrIsOverdue() {
+    void callsWaitUntilASuspectEndsOrItsTimeRunsOut() {
         crash("quick", 3);
         crash("hanging", 2);
         Jvm jvm = new Jvm();

@@ -46,7 +46,7 @@ class CallAdmissionTest {
         return answer;
     }
 
-    /** Begins every call that is admitted in so many seconds, and returns when each began. */
+    /** Begins every call that is admitted within {@code seconds}, and returns when each began. */
     private List<Integer> fill(ConsumerIsolation consumer, CallSubject.Kind kind, String tenant, int seconds) {
         List<Integer> begun = new ArrayList<>();
         for (int second = 0; second < seconds; second++) {

@@ -107,7 +107,7 @@ class ConsumerIsolationTest {
     }
 
     @Test
-    void afterASlowSuccessOnlyACallThatTakesTwiceAsLongIsOverdue() {
+    void afterASlowSuccessOnlyACallThatTakesTwiceAsLongIsHanging() {
         billing.noteSlowdown(of(EVENT, ""), "hangs for", 5 * SECOND);
 
         billing.succeeded(of(EVENT, ""), 10 * SECOND);

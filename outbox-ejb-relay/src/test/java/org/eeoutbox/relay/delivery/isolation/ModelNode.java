@@ -78,7 +78,7 @@ final class ModelNode {
     private final Deque<Event> retries = new ArrayDeque<>();
     private final Queue<Event> delayed = new PriorityQueue<>(Comparator.comparingLong(event -> event.dueAt));
 
-    /** They take turns, as the scheduler's sources and the relay's sends do. */
+    /** The queues take turns, as the scheduler's sources and the relay's sends do. */
     private final List<Deque<Event>> queues = new ArrayList<>(List.of(events, copies, retries));
 
     /** Each aggregate's unfinished events, of which only the first is offered. */

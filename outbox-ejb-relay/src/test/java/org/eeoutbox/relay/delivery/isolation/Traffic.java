@@ -31,7 +31,7 @@ record Traffic(
         FAILS_SLOWLY(1_500),
         TIMES_OUT(30_000),
         HANGS(NEVER),
-        /** It ignores the interrupt. */
+        /** The call hangs, and ignores the interrupt. */
         STICKS(NEVER);
 
         final long millis;

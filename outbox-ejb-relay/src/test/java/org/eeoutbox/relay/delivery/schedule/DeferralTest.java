@@ -19,7 +19,7 @@ import org.eeoutbox.relay.delivery.TestCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls that run apart, and jobs that wait for them, on a channel with one thread. The clock moves only when a test says so. */
+/** Calls on dedicated threads, and jobs that wait for them, on a channel with one thread. The clock moves only when a test says so. */
 class DeferralTest {
 
     private static final CallTerms SUSPECT = new CallTerms() {

@@ -393,7 +393,7 @@ class SchedulerThreadsTest {
         assertThat(other.call.outcome().failure()).isEmpty();
     }
 
-    /** Its first run asks for a pause. */
+    /** A task whose first run asks for a delay. */
     private DeliveryJob.Task pausing(String id, Duration pause) {
         AtomicBoolean paused = new AtomicBoolean();
         return supervision -> paused.getAndSet(true)
