@@ -114,6 +114,11 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     }
 
     @Override
+    public List<String> readProblems(Type type) {
+        return UnreadableParts.of(type, mapper);
+    }
+
+    @Override
     public Object deserialize(byte[] payload, Type type) {
         try {
             Object event = mapper.readValue(payload, mapper.constructType(type));

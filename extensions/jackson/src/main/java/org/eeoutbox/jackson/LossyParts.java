@@ -152,7 +152,7 @@ final class LossyParts {
         } else if (reader instanceof AbstractDeserializer) {
             warn(type, origin, "the payload does not name the subclass. Add @JsonTypeInfo.");
         } else if (reader instanceof BeanDeserializerBase bean && !canCreate(bean.getValueInstantiator(), writer)) {
-            warn(type, origin, "Jackson cannot create it. " + creatorAdvice(raw));
+            warn(type, origin, "Jackson cannot create it. " + creatorAdvice(raw, mapper));
         } else if (reader instanceof BeanDeserializerBase bean
                 && raw.getPackageName().startsWith("java.")
                 && !bean.getValueInstantiator().canCreateFromString()) {
@@ -172,11 +172,12 @@ final class LossyParts {
                 : creators.canInstantiate();
     }
 
-    private String creatorAdvice(Class<?> type) {
+    static String creatorAdvice(Class<?> type, ObjectMapper mapper) {
         boolean kotlin = Stream.of(type.getAnnotations())
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
         if (!kotlin) {
-            return "Use a record, mark a constructor @JsonCreator, or with Lombok add @Builder and @Jacksonized.";
+            return "Use a record, mark a constructor @JsonCreator and each parameter @JsonProperty(\"name\"),"
+                    + " or with Lombok add @Builder and @Jacksonized.";
         }
         return mapper.getRegisteredModuleIds().stream()
                         .anyMatch(id -> id.toString().contains("KotlinModule"))

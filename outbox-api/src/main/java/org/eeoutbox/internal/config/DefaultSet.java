@@ -14,7 +14,8 @@ final class DefaultSet {
             Setting.TESTING_PARKING, "true");
 
     /** What set 3 adds to set 2. The delays level off at 225 seconds on average, so 400 attempts take about a day. */
-    private static final Map<Setting, String> THIRD = Map.of(Setting.CONSUMER_ATTEMPTS_MAX, "400");
+    private static final Map<Setting, String> THIRD =
+            Map.of(Setting.CONSUMER_ATTEMPTS_MAX, "400", Setting.PAYLOAD_STRICT_CONSUMERS, "true");
 
     private DefaultSet() {}
 

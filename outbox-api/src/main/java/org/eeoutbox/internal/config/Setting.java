@@ -28,6 +28,8 @@ public enum Setting {
     PAYLOAD_MAX_BYTES("outbox.payload.max-bytes", "1MB", "1", "2147483647"),
     /** Whether the checks of event classes are strict. */
     PAYLOAD_STRICT("outbox.payload.strict", "false"),
+    /** Whether a consumer's class that cannot be read correctly fails the deployment. */
+    PAYLOAD_STRICT_CONSUMERS("outbox.payload.strict-consumers", "false"),
     /** The keys that encrypt payloads. */
     PAYLOAD_KEYS(AesGcmProtector.KEYS_KEY, ""),
     /** Whether one sensitive subclass of a sealed type has the others encrypted too. */

@@ -36,6 +36,17 @@ public interface ConsumerSupport {
     Object fromJson(byte[] payload, Type type);
 
     /**
+     * Finds what keeps {@link #fromJson} from reading a class correctly.
+     *
+     * @param type the consumer's class
+     * @param writtenByJsonb whether JSON-B writes the payloads from the same class, and so ignores Jackson's annotations too
+     * @return one message for each faulty part, with the fix
+     */
+    default List<String> readProblems(Type type, boolean writtenByJsonb) {
+        return List.of();
+    }
+
+    /**
      * Compares a payload's property names with those of the class that it has been read as.
      *
      * @param payload JSON in UTF-8

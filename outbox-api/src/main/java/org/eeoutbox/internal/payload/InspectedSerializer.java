@@ -29,6 +29,16 @@ public interface InspectedSerializer extends PayloadSerializer {
     Object deserialize(byte[] payload, Type type);
 
     /**
+     * Finds what keeps {@link #deserialize} from reading a class.
+     *
+     * @param type the consumer's class
+     * @return one message for each faulty part, with the fix
+     */
+    default List<String> readProblems(Type type) {
+        return List.of();
+    }
+
+    /**
      * Compares a payload's property names with those of the class that it has been read as.
      *
      * @param payload JSON in UTF-8

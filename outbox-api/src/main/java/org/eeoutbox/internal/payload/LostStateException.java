@@ -17,9 +17,21 @@ public final class LostStateException extends OutboxPayloadException {
      * @param creator the annotation that marks a constructor for the JSON library
      */
     public LostStateException(Class<?> type, String property, String creator) {
-        super("The payload's '" + property + "' would be lost: " + type.getName()
-                + " has no setter, writable field or constructor parameter of that name and type. Use a record, add a"
-                + " setter and a field that is not final, or mark a constructor " + creator
-                + " and name its parameters as in the payload.");
+        this(
+                property,
+                type.getName()
+                        + " has no setter, writable field or constructor parameter of that name and type. Use a record, add a"
+                        + " setter and a field that is not final, or mark a constructor " + creator
+                        + " and name its parameters as in the payload.");
+    }
+
+    /**
+     * Creates an exception whose cause is known.
+     *
+     * @param property its name in JSON
+     * @param explanation the cause and the fix
+     */
+    public LostStateException(String property, String explanation) {
+        super("The payload's '" + property + "' would be lost: " + explanation);
     }
 }

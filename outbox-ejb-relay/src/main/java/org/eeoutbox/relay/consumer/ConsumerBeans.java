@@ -105,14 +105,17 @@ public final class ConsumerBeans {
                         each -> each.consumer().consumerName(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Creates the consumers of the refined plans. */
+    /** Creates the consumers of the refined plans, and checks the classes that they take. */
     public ConsumerRegistry registry(
             List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans, Config config) {
+        ConsumerContext context = ConsumerContext.of(beans, config);
+        ParameterChecks checks =
+                new ParameterChecks(context, beans, IncomingReader.load(facts, config, Set.of(), false));
+        for (ConsumerPlan plan : refined) {
+            byName(plan.channel()).values().forEach(methods -> methods.forEach(each -> checks.check(plan, each)));
+        }
+        checks.report(config);
         return new ConsumerRegistry(
-                refined,
-                this::byName,
-                new Declarations(refined, facts, config),
-                ConsumerContext.of(beans, config),
-                config);
+                refined, this::byName, new Declarations(refined, facts, config), context, checks, config);
     }
 }

@@ -19,6 +19,7 @@ public final class ConsumerRegistry {
     private final Map<String, ConsumerChannel> channels = new TreeMap<>();
     private final Declarations declarations;
     private final ConsumerContext context;
+    private final ParameterChecks checks;
 
     /** The function returns a channel's methods by the name of their consumer, in the order in which they are called. */
     ConsumerRegistry(
@@ -26,9 +27,11 @@ public final class ConsumerRegistry {
             Function<String, Map<String, List<ConsumerBean>>> methods,
             Declarations declarations,
             ConsumerContext context,
+            ParameterChecks checks,
             Config config) {
         this.declarations = declarations;
         this.context = context;
+        this.checks = checks;
         EventKnowledge knowledge = new EventKnowledge(declarations.facts().fired(), config, context.support());
         for (ConsumerPlan plan : plans) {
             channels.put(plan.channel(), new ConsumerChannel(plan, methods.apply(plan.channel()), context, knowledge));
@@ -78,6 +81,11 @@ public final class ConsumerRegistry {
     /** Decrypts, upcasts and deserializes a payload, as for a call. A tombstone gives null. */
     public @Nullable Object decode(Envelope event, EventSelector.Choice choice) {
         return context.decoder().decode(event, choice.javaType(), choice.version());
+    }
+
+    /** What the deployment has reported about a class that a channel's consumers take, each with its fix. */
+    public List<String> readProblems(String channel, EventSelector.Choice choice) {
+        return checks.problemsOf(channel, choice.javaType());
     }
 
     /** How the first of a channel's methods that takes exactly this class selects its events. */

@@ -78,6 +78,11 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public List<String> readProblems(Type type, boolean writtenByJsonb) {
+        return reader.problems(type, writtenByJsonb);
+    }
+
+    @Override
     public List<UnmatchedProperties> compare(byte[] payload, Type type) {
         return RenameSearch.run(JsonText.of(payload), type);
     }

@@ -58,6 +58,17 @@ public final class JsonbPayloadReader {
         }
     }
 
+    /**
+     * Finds what keeps a consumer's class from being read correctly, each with its fix.
+     *
+     * @param writtenByJsonb whether JSON-B writes the payloads from the same class, and so ignores Jackson's annotations too
+     */
+    public List<String> problems(Type type, boolean writtenByJsonb) {
+        return johnzon && JohnzonRules.needsJohnzon(type)
+                ? List.of()
+                : ConsumedClassCheck.problems(type, johnzon, writtenByJsonb);
+    }
+
     /** Johnzon also fails on payloads that fit, such as that of a record with a renamed component. */
     private RuntimeException withAdvice(RuntimeException failure, Type type) {
         if (!johnzon || yasson != null || JohnzonRules.lostRecordIn(type).isEmpty()) {

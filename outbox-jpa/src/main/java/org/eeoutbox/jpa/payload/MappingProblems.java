@@ -148,17 +148,17 @@ final class MappingProblems {
         };
     }
 
-    private static String jacksonName(Annotation annotation) {
+    static String jacksonName(Annotation annotation) {
         Class<?> type = annotation.annotationType();
         return type.getName().contains(".jackson.") ? type.getSimpleName() : "";
     }
 
-    private static List<String> names(Annotation annotation) {
+    static List<String> names(Annotation annotation) {
         return attribute(annotation, "value") instanceof String[] names ? List.of(names) : List.of();
     }
 
     /** False if this version of Jackson lacks the attribute. */
-    private static Object attribute(Annotation annotation, String name) {
+    static Object attribute(Annotation annotation, String name) {
         try {
             return annotation.annotationType().getMethod(name).invoke(annotation);
         } catch (ReflectiveOperationException e) {

@@ -74,7 +74,12 @@ final class ProviderReader {
             Object received = plain.fromJson(json, Object.class);
             Object rewritten = plain.fromJson(writer.toJson(event), Object.class);
             RoundTrip.lost(received, rewritten, doubtful.keySet()).ifPresent(name -> {
-                throw new LostStateException(requireNonNull(doubtful.get(name)), name, "@JsonbCreator");
+                Class<?> owner = requireNonNull(doubtful.get(name));
+                if (Creators.hasUnnamedParameter(owner)) {
+                    throw new LostStateException(
+                            name, "JSON-B cannot read " + owner.getName() + ", since " + Creators.UNNAMED);
+                }
+                throw new LostStateException(owner, name, "@JsonbCreator");
             });
         }
         return event;

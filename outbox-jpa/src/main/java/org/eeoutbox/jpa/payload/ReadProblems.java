@@ -153,8 +153,8 @@ final class ReadProblems {
         }
         if (!type.isRecord() && !Mutators.hasCreator(type) && !hasDefaultConstructor(type)) {
             return Optional.of(
-                    "JSON-B cannot create it. Use a record (in Kotlin, @JvmRecord), add a public or protected"
-                            + " constructor without parameters, or mark a constructor @JsonbCreator.");
+                    "JSON-B cannot create it, since it has no public or protected constructor without parameters. "
+                            + Creators.ADD_ONE);
         }
         if (!type.isRecord()
                 && !Mutators.hasCreator(type)
@@ -164,6 +164,13 @@ final class ReadProblems {
         }
         // A record's canonical constructor is called even where JSON-B would choose another.
         List<String> doubtful = CanonicalRecords.supports(type) ? List.of() : doubtful(type);
+        if (!doubtful.isEmpty() && Mutators.hasCreator(type)) {
+            return Optional.of(
+                    "JSON-B cannot set " + doubtful
+                            + (Creators.hasUnnamedParameter(type)
+                                    ? ", since " + Creators.UNNAMED
+                                    : ". Unless these are constant or derived, give its @JsonbCreator parameters of these names."));
+        }
         return doubtful.isEmpty()
                 ? Optional.empty()
                 : Optional.of("JSON-B cannot set " + doubtful + ". Unless these are constant or derived, use a record,"

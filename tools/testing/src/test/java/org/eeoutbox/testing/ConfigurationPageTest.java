@@ -48,6 +48,7 @@ class ConfigurationPageTest {
             "outbox.messaging.derived-names",
             "outbox.testing.parking",
             "outbox.payload.strict",
+            "outbox.payload.strict-consumers",
             "outbox.payload.encrypt-siblings",
             "outbox.inbox.redelivery-horizon",
             "outbox.inbox.<consumer>.order",

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
@@ -81,6 +82,28 @@ final class ApplicationContract {
 
     Contract contract() {
         return contract;
+    }
+
+    /** The deployment's warnings about those consumers' classes that cannot even read their own samples. */
+    Set<String> unreadableClasses() {
+        Set<String> problems = new LinkedHashSet<>();
+        for (Reader reader : readers) {
+            List<String> reported = registry.readProblems(reader.channel(), reader.choice());
+            if (!reported.isEmpty() && !readsOwnSamples(reader)) {
+                reported.forEach(problem -> problems.add("The consumer '" + reader.consumer() + "' of the channel '"
+                        + reader.channel() + "' fails on its sample. " + problem));
+            }
+        }
+        return problems;
+    }
+
+    private boolean readsOwnSamples(Reader reader) {
+        try {
+            reader.event().samples().forEach(sample -> read(reader, reader.event(), sample));
+            return true;
+        } catch (OutboxPayloadException e) {
+            return false;
+        }
     }
 
     private List<Published> published(Set<String> channels) {

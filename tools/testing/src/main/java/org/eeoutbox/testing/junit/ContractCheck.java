@@ -26,6 +26,11 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
         if (!value.matches("(?i)|true|false")) {
             throw new IllegalArgumentException("-D" + UPDATE + " is '" + value + "'. Write true or false.");
         }
+        // No update can accept these, since new events would fail too.
+        Set<String> unreadable = application.unreadableClasses();
+        if (!unreadable.isEmpty()) {
+            throw new AssertionError(String.join("\n", unreadable));
+        }
         if (value.equalsIgnoreCase("false")) {
             compare();
         } else {

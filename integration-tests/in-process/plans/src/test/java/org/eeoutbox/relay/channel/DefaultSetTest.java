@@ -78,7 +78,14 @@ class DefaultSetTest {
     void theThirdSetAddsToTheSecond() {
         Map<String, String> changed = values(Map.of("outbox.defaults", "3"));
         changed.entrySet().removeAll(values(Map.of("outbox.defaults", "2")).entrySet());
-        assertThat(changed).isEqualTo(Map.of("outbox.defaults", "3", "outbox.consumer.<channel>.attempts.max", "400"));
+        assertThat(changed)
+                .isEqualTo(Map.of(
+                        "outbox.defaults",
+                        "3",
+                        "outbox.consumer.<channel>.attempts.max",
+                        "400",
+                        "outbox.payload.strict-consumers",
+                        "true"));
     }
 
     @ParameterizedTest

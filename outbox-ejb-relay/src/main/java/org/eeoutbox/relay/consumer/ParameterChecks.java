@@ -1,0 +1,118 @@
+package org.eeoutbox.relay.consumer;
+
+import jakarta.enterprise.inject.Instance;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.consumer.EventSelector.Choice;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadSerializer;
+
+/** Checks at deployment that the classes which consumers take can be read. Not changed after {@link #report}. */
+final class ParameterChecks {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
+
+    private record Use(String channel, Type type) {}
+
+    private final ConsumerContext context;
+    private final IncomingReader connectors;
+    private final boolean writesWithJsonb;
+    private final boolean readsWithJsonb;
+    private final Map<Use, List<String>> problems = new HashMap<>();
+    private final Map<String, String> firstConsumerByProblem = new LinkedHashMap<>();
+
+    ParameterChecks(ConsumerContext context, Instance<Object> beans, IncomingReader connectors) {
+        this.connectors = connectors;
+        this.context = context;
+        this.readsWithJsonb = beans.select(PayloadDeserializer.class).isUnsatisfied();
+        this.writesWithJsonb = beans.select(PayloadSerializer.class).isUnsatisfied();
+    }
+
+    void check(ConsumerPlan plan, ConsumerBean bean) {
+        if (plan.incoming().isPresent()
+                && plan.subscription().filter(this::deliversRawPayloads).isEmpty()) {
+            return;
+        }
+        List<Choice> choices = bean.selector().choices();
+        for (Choice choice : choices) {
+            if (choices.stream().noneMatch(other -> replaces(other, choice))) {
+                problems.computeIfAbsent(new Use(plan.channel(), choice.javaType()), use -> find(plan, use.type()))
+                        .forEach(problem -> firstConsumerByProblem.putIfAbsent(
+                                problem, bean.consumer().name() + " of channel '" + plan.channel() + "'"));
+            }
+        }
+    }
+
+    /** An unknown connector, such as the in-memory one, may deliver objects. */
+    private boolean deliversRawPayloads(IncomingChannel incoming) {
+        String connector = incoming.properties().value("connector").orElse("");
+        return incoming.deserializer().isEmpty()
+                && connectors
+                        .deliversRawPayloads(incoming.name(), incoming.properties())
+                        .orElse(connector.matches("smallrye-(amqp|rabbitmq)|outbox-(jms|rabbitmq)"));
+    }
+
+    /** Events of an abstract class are read as its subclasses, and those of an unreadable subclass as its open base class. */
+    private static boolean replaces(Choice other, Choice choice) {
+        Class<?> own = ConsumerMethod.raw(choice.javaType());
+        Class<?> others = ConsumerMethod.raw(other.javaType());
+        if (Modifier.isAbstract(own.getModifiers())) {
+            return own != others;
+        }
+        return own != others
+                && choice.subtype() != null
+                && others.isAssignableFrom(own)
+                && !others.isSealed()
+                && !Modifier.isAbstract(others.getModifiers());
+    }
+
+    private List<String> find(ConsumerPlan plan, Type type) {
+        try {
+            if (context.decoder().mayUseFormat(type)) {
+                return List.of();
+            }
+            if (!readsWithJsonb) {
+                return context.decoder().readProblems(type);
+            }
+            boolean ownEvent = plan.source() != ConsumerPlan.Source.CONNECTOR
+                    && EventClasses.hierarchy(ConsumerMethod.raw(type)).stream()
+                            .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
+            return context.support().readProblems(type, ownEvent && writesWithJsonb);
+        } catch (RuntimeException | LinkageError e) {
+            // For example, the class names an absent optional dependency, or the mapper needs a request.
+            LOG.log(Level.DEBUG, "Could not check the class " + type.getTypeName(), e);
+            return List.of();
+        }
+    }
+
+    /** Logs each problem once, or throws in strict mode. */
+    void report(Config config) {
+        boolean strict =
+                new ConfigReader(config).get(Setting.PAYLOAD_STRICT_CONSUMERS).flag();
+        List<String> messages = new ArrayList<>();
+        firstConsumerByProblem.forEach((problem, consumer) ->
+                messages.add("The consumer " + consumer + " may not get its events as they were sent. " + problem));
+        if (strict && !messages.isEmpty()) {
+            throw new OutboxConfigurationException(String.join("\n", messages)
+                    + "\nTo deploy with a warning instead, set " + Setting.PAYLOAD_STRICT_CONSUMERS.key() + "=false.");
+        }
+        messages.forEach(message -> LOG.log(Level.WARNING, "OUTBOX-108 {0}", message));
+    }
+
+    List<String> problemsOf(String channel, Type type) {
+        return problems.getOrDefault(new Use(channel, type), List.of());
+    }
+}

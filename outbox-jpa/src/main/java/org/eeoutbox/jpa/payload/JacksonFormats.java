@@ -1,0 +1,64 @@
+package org.eeoutbox.jpa.payload;
+
+import static org.eeoutbox.jpa.payload.MappingProblems.attribute;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.YearMonth;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Decides whether a {@code JsonFormat} describes other JSON than JSON-B reads by default. Many only spell out ISO 8601. */
+final class JacksonFormats {
+
+    private static final String MONTH = "(yyyy|uuuu)-MM";
+    private static final String DATE = MONTH + "-dd";
+    private static final String TIME = "HH:mm(:ss(\\.S+)?)?";
+    private static final String OFFSET = "(XXX|xxx|ZZZZZ|'Z')";
+    private static final Map<Class<?>, String> ISO = Map.of(
+            YearMonth.class, MONTH,
+            LocalDate.class, DATE,
+            LocalTime.class, TIME,
+            OffsetTime.class, TIME + OFFSET,
+            LocalDateTime.class, DATE + "'T'" + TIME);
+
+    private JacksonFormats() {}
+
+    static boolean differs(Annotation format, Type declared) {
+        if (attribute(format, "with") instanceof Object[] features
+                && Stream.of(features).anyMatch(each -> each.toString().matches("(ACCEPT|READ_UNKNOWN)_.*"))) {
+            return true;
+        }
+        String shape = attribute(format, "shape").toString();
+        if (declared instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            return !shape.equals("ARRAY") && differs(format, arguments[arguments.length - 1]);
+        }
+        if (!(declared instanceof Class<?> type)) {
+            return false;
+        }
+        if (isTime(type)) {
+            String pattern = attribute(format, "pattern").toString().replaceAll("[\\[\\]]", "");
+            return shape.matches("NUMBER.*|ARRAY")
+                    || (!pattern.isEmpty() && !pattern.matches(ISO.getOrDefault(type, DATE + "'T'" + TIME + OFFSET)));
+        }
+        if (type.isEnum() || type == boolean.class || type == Boolean.class) {
+            return shape.matches("NUMBER.*|ARRAY|OBJECT");
+        }
+        return shape.equals("ARRAY") && !type.isArray() && !Shape.isLibrary(type);
+    }
+
+    private static boolean isTime(Class<?> type) {
+        return Stream.of(TemporalAccessor.class, TemporalAmount.class, Date.class, Calendar.class)
+                .anyMatch(each -> each.isAssignableFrom(type));
+    }
+}
