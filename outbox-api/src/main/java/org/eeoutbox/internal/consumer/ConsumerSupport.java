@@ -22,7 +22,7 @@ public interface ConsumerSupport {
      * Reads a message of any connector.
      *
      * @param message a Reactive Messaging {@code Message}
-     * @return its event; as it was received if {@link #unwrap} will fail
+     * @return the message's event; an unreadable structured-mode CloudEvent stays as it was received
      */
     Envelope read(Object message);
 
@@ -51,14 +51,15 @@ public interface ConsumerSupport {
      *
      * @param payload JSON in UTF-8
      * @param type the consumer's class
-     * @return the result for its objects at any depth
+     * @return the unmatched names of the payload's objects, at any depth
      */
     default List<UnmatchedProperties> compare(byte[] payload, Type type) {
         return List.of();
     }
 
     /**
-     * Advances a consumer's order check past an event that it does not take, which would otherwise look like a gap.
+     * Advances a consumer's inbox sequence past an event that none of its methods accepts, which would otherwise look
+     * like a gap.
      *
      * @param event the event
      * @param channel as {@code @Incoming} names it
@@ -67,7 +68,7 @@ public interface ConsumerSupport {
     void skip(EventMetadata event, String channel, String consumer);
 
     /**
-     * Finds out whether {@link #skip} has anything to write. Reaches no database.
+     * Checks, without a query, whether the inbox tracks an event's order, so that {@link #skip} has anything to write.
      *
      * @param event the event
      * @param consumer the name in {@code @Idempotent}
@@ -84,7 +85,7 @@ public interface ConsumerSupport {
     boolean rejectsGaps(String consumer);
 
     /**
-     * Asks the inbox, in a transaction of its own that changes nothing.
+     * Checks whether a consumer has already processed an event, in a separate transaction that changes nothing.
      *
      * @param event the event
      * @param channel as {@code @Incoming} names it
@@ -94,7 +95,8 @@ public interface ConsumerSupport {
     boolean hasProcessed(EventMetadata event, String channel, String consumer);
 
     /**
-     * Reads how far a consumer's order check has come in an event's aggregate, in a transaction of its own.
+     * Reads the highest sequence that a consumer's inbox has recorded for an event's aggregate, in a separate
+     * transaction.
      *
      * @param event any event
      * @param channel as {@code @Incoming} names it
@@ -108,7 +110,7 @@ public interface ConsumerSupport {
     /**
      * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.
      *
-     * @param event one that has not been processed
+     * @param event an event that has not been processed
      * @param channel as {@code @Incoming} names it
      * @param consumer the name in {@code @Idempotent}
      */
@@ -138,16 +140,17 @@ public interface ConsumerSupport {
     boolean resetTransaction();
 
     /**
-     * Keeps the server from ending this thread's next transactions before a call times out. {@link #resetTransaction} undoes it.
+     * Keeps the server from ending this thread's next transactions before a call times out. {@link #resetTransaction}
+     * undoes it.
      *
-     * @param timeout that of the call
+     * @param timeout the call's timeout
      */
     default void extendTransactions(Duration timeout) {}
 
     /**
      * Runs a call in the thread's transaction, or in a new one.
      *
-     * @param call any exception of it causes a rollback
+     * @param call the work; any exception causes a rollback
      * @return its result
      * @throws Exception if the call or the commit fails
      */
@@ -164,10 +167,10 @@ public interface ConsumerSupport {
     boolean share(Predicate<SharedTransaction> batch);
 
     /**
-     * Asks the dialects what an error means. It may come from any database that a consumer uses.
+     * Classifies an SQL error, which may come from any database that a consumer uses.
      *
      * @param error one exception, whose causes are not considered
-     * @return its class
+     * @return the kind of error
      */
     DatabaseError classify(SQLException error);
 
@@ -175,13 +178,13 @@ public interface ConsumerSupport {
      * Unwraps a structured-mode CloudEvent that {@link #read} could not, perhaps after a repair.
      *
      * @param event any event
-     * @return the same one, unless its payload is still its envelope
+     * @return the event unchanged, unless its payload is still a CloudEvents envelope
      * @throws org.eeoutbox.OutboxMessageException if it is unreadable
      */
     Envelope unwrap(Envelope event);
 
     /**
-     * Tells the application's own events from those of other deployments.
+     * Distinguishes the application's own events from those of other deployments on the same tables.
      *
      * @param channel the event's channel
      * @param message its content

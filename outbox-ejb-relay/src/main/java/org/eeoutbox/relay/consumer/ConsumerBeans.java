@@ -28,7 +28,7 @@ public final class ConsumerBeans {
         this.plans = plans;
     }
 
-    /** Notes an enabled bean; throws if one of its consumers cannot be called. */
+    /** Registers the consumer methods of an enabled bean. Throws if one of them cannot be called. */
     public synchronized void add(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
         reportIncomingOnInterfaces(type.getJavaClass());
         for (ConsumerPlan plan : plans) {
@@ -44,7 +44,10 @@ public final class ConsumerBeans {
         }
     }
 
-    /** They stay unwired, as in Reactive Messaging: a bean may implement the interface only to delegate to the consumer. */
+    /**
+     * Warns of methods that have {@code @Incoming} only in an interface. As in Reactive Messaging, they receive
+     * nothing, since a bean may implement the interface only to delegate to the consumer.
+     */
     private static void reportIncomingOnInterfaces(Class<?> bean) {
         EventClasses.hierarchy(bean).stream()
                 .filter(Class::isInterface)
@@ -79,7 +82,10 @@ public final class ConsumerBeans {
         others.sort(Comparator.comparing(each -> each.consumer().name()));
     }
 
-    /** Once all beans are known: throws if a channel's events would be acked although nothing has consumed them. */
+    /**
+     * Throws if a channel has no enabled consumer bean, since its events would be acked without being consumed. To be
+     * called once all beans are known.
+     */
     public synchronized void requireOnePerChannel() {
         for (ConsumerPlan plan : plans) {
             if (of(plan.channel()).isEmpty()) {

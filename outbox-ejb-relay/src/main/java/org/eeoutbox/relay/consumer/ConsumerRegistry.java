@@ -21,7 +21,11 @@ public final class ConsumerRegistry {
     private final ConsumerContext context;
     private final ParameterChecks checks;
 
-    /** The function returns a channel's methods by the name of their consumer, in the order in which they are called. */
+    /**
+     * Creates a channel for each plan.
+     *
+     * @param methods returns a channel's methods by consumer name, in the order in which they are called
+     */
     ConsumerRegistry(
             List<ConsumerPlan> plans,
             Function<String, Map<String, List<ConsumerBean>>> methods,
@@ -43,12 +47,12 @@ public final class ConsumerRegistry {
         return Set.copyOf(channels.keySet());
     }
 
-    /** The same channels, sorted by name. */
+    /** Returns the channels that have typed consumers, sorted by name. */
     public List<ConsumerChannel> channels() {
         return List.copyOf(channels.values());
     }
 
-    /** Throws if the channel has no typed consumer. */
+    /** Returns the channel with this {@code @Incoming} name. Throws if it has no typed consumer. */
     public ConsumerChannel channel(String name) {
         ConsumerChannel found = channels.get(name);
         if (found == null) {
@@ -58,17 +62,17 @@ public final class ConsumerRegistry {
         return found;
     }
 
-    /** What the consumers were planned from. */
+    /** Returns the plans, discovered classes and configuration from which the consumers were created. */
     public Declarations declarations() {
         return declarations;
     }
 
-    /** The inbox's part of consuming. */
+    /** Returns the inbox and transaction services that outbox-jpa provides for consumers. */
     public ConsumerSupport support() {
         return context.support();
     }
 
-    /** Empty unless the application has a {@code Tenants} bean. */
+    /** Returns the access to the application's tenants; empty unless it has a {@code Tenants} bean. */
     public Optional<Tenancy> tenancy() {
         return context.tenancy();
     }
@@ -88,7 +92,7 @@ public final class ConsumerRegistry {
         return checks.problemsOf(channel, choice.javaType());
     }
 
-    /** How the first of a channel's methods that takes exactly this class selects its events. */
+    /** Returns the event type and version that the channel's first method for exactly this class accepts. */
     public Optional<EventSelector.Choice> choiceOf(String channel, Class<?> type) {
         return Stream.ofNullable(channels.get(channel))
                 .flatMap(ConsumerChannel::methods)

@@ -78,7 +78,11 @@ final class PayloadDecoder {
         }
     }
 
-    /** Version 0 reads the payload as it is. A tombstone gives null. */
+    /**
+     * Converts an event's payload to a consumer's type, or to null for a tombstone.
+     *
+     * @param version the version to upcast to, or 0 for no upcasting
+     */
     @Nullable
     Object decode(Envelope event, Type type, int version) {
         Object payload = event.payload() instanceof Deserialized result ? result.value() : event.payload();
@@ -106,7 +110,7 @@ final class PayloadDecoder {
                 ? Optional.empty()
                 : formats.forReading(event.metadata(), ConsumerMethod.raw(type));
         if (format.isPresent()) {
-            // Upcasters convert JSON. A format reads earlier versions by its own rules.
+            // Upcasters work only on JSON. A format such as Avro reads earlier versions by its own rules.
             requireNotNewer(event.metadata(), version);
             return parse(type, FORMAT_ADVICE, () -> format.get().deserialize(clear, ConsumerMethod.raw(type)));
         }
@@ -126,7 +130,7 @@ final class PayloadDecoder {
         return payload.length == 0 ? EMPTY_ADVICE : JSON_ADVICE;
     }
 
-    /** Replaces an {@link UnlabelledCloudEvent} with its data, unless the class takes it whole. */
+    /** Replaces an {@link UnlabelledCloudEvent} with its data, unless the consumer's class maps the whole envelope. */
     Envelope dataFor(Envelope event, Type type) {
         if (event.metadata().attribute("specversion").isPresent() || !(event.payload() instanceof byte[] payload)) {
             return event;
@@ -142,7 +146,7 @@ final class PayloadDecoder {
         if (found.isTakenWholeBy(properties)) {
             return true;
         }
-        // Data that is yet to be upcast need not have any of the class's names.
+        // Data that is yet to be upcast need not have any of the class's property names.
         String eventType = event.attribute("type").orElse("");
         boolean mayBeUpcast =
                 upcasters.keySet().stream().anyMatch(step -> step.type().equals(eventType));
@@ -216,7 +220,10 @@ final class PayloadDecoder {
                 + ", and the consumer reads version " + version;
     }
 
-    /** Drops the cause: parsers quote the payload, which must reach neither the log nor the error column. */
+    /**
+     * Runs a parser, and reports its failure without the cause. Parsers quote the payload, which must reach neither the
+     * log nor the error column.
+     */
     private static <T> T parse(Type type, String advice, Supplier<T> parser) {
         try {
             return parser.get();
