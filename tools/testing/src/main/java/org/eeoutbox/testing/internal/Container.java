@@ -8,8 +8,10 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +23,10 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.RelayMode;
 import org.jboss.weld.config.ConfigurationKey;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
@@ -46,6 +51,9 @@ public final class Container implements AutoCloseable {
             "outbox.retention",
             "P1D");
 
+    /** Encrypts sensitive events if the application gets its key only in production. */
+    private static final String OWN_KEY = "kit:" + randomKey();
+
     private static final int ABOVE_SYSTEM_PROPERTIES = 1000;
     private static final Pattern UNUSED_EXTENSIONS =
             Pattern.compile("(io\\.smallrye\\.reactive|org\\.jboss\\.weld|org\\.eeoutbox\\.relay\\.health)\\..+");
@@ -69,11 +77,12 @@ public final class Container implements AutoCloseable {
         opened.push(Naming.install(
                 Stream.concat(units.dataSourceNames(), relaySource).toList(), database.source()));
         opened.push(units);
+        explainMissingRestRuntime();
 
-        SessionBeans sessionBeans = new SessionBeans(deployment.classes());
+        SessionBeans sessionBeans = new SessionBeans(deployment);
         weld = builder(deployment)
                 .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
-                .addExtension(sessionBeans)
+                .addExtensions(sessionBeans, restContexts(deployment, config))
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
                         .priority(0)
                         .notify((event, beans) -> {
@@ -93,6 +102,20 @@ public final class Container implements AutoCloseable {
         sessionBeans.start(weld);
     }
 
+    private void explainMissingRestRuntime() {
+        try {
+            opened.push(MissingRestRuntime.install());
+        } catch (LinkageError ignored) {
+            // A missing API or a broken implementation matters only to code that uses REST.
+        }
+    }
+
+    /** With the older sets of defaults, tests may rely on a bean's {@code @Context} fields staying null. */
+    private static RestContexts restContexts(Deployment deployment, Config config) {
+        return new RestContexts(type -> deployment.injected().contains(type)
+                || new ConfigReader(config).get(Setting.DEFAULTS).number() >= 3);
+    }
+
     private ClassLoader enterClassLoader() {
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();
@@ -104,17 +127,33 @@ public final class Container implements AutoCloseable {
     private Config configure(ClassLoader loader, Map<String, String> overrides) {
         Map<String, String> values = new HashMap<>(SETTINGS);
         values.putAll(overrides);
+        if (read(loader, values)
+                .getOptionalValue(AesGcmProtector.KEYS_KEY, String.class)
+                .isEmpty()) {
+            values.putIfAbsent(AesGcmProtector.KEYS_KEY, OWN_KEY);
+        }
+        Config config = read(loader, values);
         ConfigProviderResolver resolver = ConfigProviderResolver.instance();
-        Config config = resolver.getBuilder()
+        resolver.registerConfig(config, loader);
+        opened.push(() -> resolver.releaseConfig(config));
+        return config;
+    }
+
+    private static String randomKey() {
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        return Base64.getEncoder().encodeToString(key);
+    }
+
+    private static Config read(ClassLoader loader, Map<String, String> values) {
+        return ConfigProviderResolver.instance()
+                .getBuilder()
                 .forClassLoader(loader)
                 .addDefaultSources()
                 .addDiscoveredSources()
                 .addDiscoveredConverters()
                 .withSources(new PropertiesConfigSource(values, "@OutboxTest", ABOVE_SYSTEM_PROPERTIES))
                 .build();
-        resolver.registerConfig(config, loader);
-        opened.push(() -> resolver.releaseConfig(config));
-        return config;
     }
 
     private Weld builder(Deployment deployment) {

@@ -9,6 +9,7 @@ import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.Extension;
 import jakarta.interceptor.Interceptor;
 import java.io.File;
 import java.io.IOException;
@@ -30,8 +31,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** The classes of the application under test, and those among them that CDI discovers. */
-public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
+/**
+ * The classes of the application under test, and those among them that CDI discovers.
+ *
+ * @param injected the beans that {@link InjectedComponents} has added
+ */
+public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class<?>> injected) {
     private static final String BEANS_XML = "META-INF/beans.xml";
     private static final Pattern DISCOVER_ALL = Pattern.compile("bean-discovery-mode\\s*=\\s*[\"']all");
 
@@ -50,11 +55,18 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
 
     private static final Map<File, Deployment> SCANNED = new ConcurrentHashMap<>();
 
+    public Deployment(List<Class<?>> classes, List<Class<?>> beans) {
+        this(classes, beans, Set.of());
+    }
+
     /** Every class directory but the test's own, and every jar with a beans.xml or a persistence.xml. */
     public static Deployment of(Class<?> test) {
-        URI tests = URI.create(
-                test.getProtectionDomain().getCodeSource().getLocation().toString());
-        return SCANNED.computeIfAbsent(new File(tests), Deployment::scan);
+        return SCANNED.computeIfAbsent(archiveOf(test), Deployment::scan);
+    }
+
+    private static File archiveOf(Class<?> type) {
+        return new File(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 
     /** Adds and removes classes, each with its nested classes. */
@@ -144,6 +156,22 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans) {
         }
         try (ZipFile jar = new ZipFile(archive)) {
             return jar.getEntry(BEANS_XML) != null || jar.getEntry(UnitDescriptor.FILE) != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read " + archive, e);
+        }
+    }
+
+    /** A server also discovers annotated beans in a jar that has neither a beans.xml nor an extension. */
+    static boolean isBeanOfImplicitArchive(Class<?> type) {
+        if (!isAnnotatedBean(type) || Stream.of(NOT_DEPLOYED).anyMatch(type.getName()::startsWith)) {
+            return false;
+        }
+        File archive = archiveOf(type);
+        if (isApplication(archive)) {
+            return false;
+        }
+        try (ZipFile jar = new ZipFile(archive)) {
+            return jar.getEntry("META-INF/services/" + Extension.class.getName()) == null;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + archive, e);
         }

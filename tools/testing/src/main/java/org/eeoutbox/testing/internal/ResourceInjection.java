@@ -1,5 +1,8 @@
 package org.eeoutbox.testing.internal;
 
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
@@ -28,12 +31,13 @@ record ResourceInjection(DataSource source) implements ResourceInjectionServices
         return Stream.<Object>of(source, NarayanaServices.REGISTRY, NarayanaServices.USER, NarayanaServices.MANAGER)
                 .filter(type::isInstance)
                 .findFirst()
-                .orElseGet(() -> Proxies.of(type, (method, arguments) -> ejbContext(method)));
+                .orElseGet(() -> Proxies.of(type, (method, arguments) -> ejbContext(method, point)));
     }
 
-    private static @Nullable Object ejbContext(Method method) {
+    private static @Nullable Object ejbContext(Method method, InjectionPoint point) {
         return switch (method.getName()) {
             case "getUserTransaction" -> NarayanaServices.USER;
+            case "getBusinessObject" -> referenceTo(point.getBean(), method);
             case "getRollbackOnly" -> NarayanaServices.REGISTRY.getRollbackOnly();
             case "setRollbackOnly" -> {
                 NarayanaServices.REGISTRY.setRollbackOnly();
@@ -41,6 +45,15 @@ record ResourceInjection(DataSource source) implements ResourceInjectionServices
             }
             default -> throw Proxies.unsupported(method);
         };
+    }
+
+    /** Only a bean with one instance can be looked up again. */
+    private static Object referenceTo(@Nullable Bean<?> bean, Method method) {
+        if (bean == null || !SessionBeans.isSessionBean(bean.getBeanClass())) {
+            throw Proxies.unsupported(method);
+        }
+        BeanManager beans = CDI.current().getBeanManager();
+        return beans.getReference(bean, Object.class, beans.createCreationalContext(bean));
     }
 
     @Override

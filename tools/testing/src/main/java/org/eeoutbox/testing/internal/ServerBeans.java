@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 class ServerBeans implements Extension {
     private static final Pattern PLATFORM = Pattern.compile(
-            "(jakarta\\.(servlet|security|jms|validation|ws|enterprise\\.concurrent)|java\\.security"
+            "(jakarta\\.(servlet|faces|batch|security|jms|validation|ws|enterprise\\.concurrent)|java\\.security"
                     + "|org\\.eclipse\\.microprofile\\.(jwt|metrics|reactive|rest)|io\\.smallrye\\.reactive|io\\.opentelemetry)\\..+");
 
     private record Requirement(Type type, Set<Annotation> qualifiers) {
@@ -47,7 +47,6 @@ class ServerBeans implements Extension {
         Map<Requirement, Class<?>> missing = new HashMap<>();
         for (Requirement each : required) {
             if (each.raw() instanceof Class<?> type
-                    && type.isInterface()
                     && each.isOfPlatform()
                     && beans.getBeans(each.type(), each.qualifiers().toArray(Annotation[]::new))
                             .isEmpty()
@@ -59,9 +58,20 @@ class ServerBeans implements Extension {
                 .addBean()
                 .types(each.type())
                 .qualifiers(each.qualifiers())
-                .createWith(context -> Proxies.of(type, (method, arguments) -> {
-                    throw Proxies.unsupported(method);
-                })));
+                .createWith(context -> standIn(type)));
+    }
+
+    /** A class cannot be proxied, so the creation of the bean that injects it fails. */
+    static Object standIn(Class<?> type) {
+        if (!type.isInterface()) {
+            throw Proxies.unsupported("The injected " + type.getSimpleName());
+        }
+        if (type.getName().equals("jakarta.ws.rs.core.UriInfo")) {
+            return RootUriInfo.create();
+        }
+        return Proxies.of(type, (method, arguments) -> {
+            throw Proxies.unsupported(method);
+        });
     }
 
     private static boolean satisfies(Requirement bean, Requirement wanted, BeanManager beans) {

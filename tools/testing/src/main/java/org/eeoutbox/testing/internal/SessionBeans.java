@@ -5,6 +5,7 @@ import jakarta.ejb.ApplicationException;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
+import jakarta.ejb.Stateful;
 import jakarta.ejb.Stateless;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionManagement;
@@ -12,30 +13,42 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Typed;
 import jakarta.enterprise.inject.literal.InjectLiteral;
 import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import jakarta.enterprise.util.AnnotationLiteral;
+import jakarta.inject.Named;
 import jakarta.transaction.Transactional;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jboss.weld.proxy.WeldClientProxy;
 
-/** Runs stateless and singleton session beans as CDI beans with the same transaction attributes. */
+/** Runs session beans as CDI beans with the same transaction attributes. */
 class SessionBeans implements Extension {
     private final List<Class<?>> application;
+    private final Set<Class<?>> injected;
+    private final EjbNames names;
     private final List<Class<?>> eager = new ArrayList<>();
 
-    SessionBeans(List<Class<?>> application) {
-        this.application = application;
+    SessionBeans(Deployment deployment) {
+        this.application = deployment.classes();
+        this.injected = deployment.injected();
+        this.names = new EjbNames(application);
     }
 
     static boolean isSessionBean(Class<?> type) {
@@ -48,12 +61,14 @@ class SessionBeans implements Extension {
                 || event.getAnnotatedType().getMethods().stream().anyMatch(SessionBeans::isReference)) {
             injectReferences(event.configureAnnotatedType());
         }
-        if (!isSessionBean(type)) {
+        boolean stateful = type.isAnnotationPresent(Stateful.class) && injected.contains(type);
+        if (!isSessionBean(type) && !stateful) {
             return;
         }
-        AnnotatedTypeConfigurator<T> bean = event.configureAnnotatedType()
-                .remove(Dependent.class::isInstance)
-                .add(ApplicationScoped.Literal.INSTANCE);
+        AnnotatedTypeConfigurator<T> bean = event.configureAnnotatedType();
+        if (!stateful) {
+            bean.remove(Dependent.class::isInstance).add(ApplicationScoped.Literal.INSTANCE);
+        }
         if (isContainerManaged(type)) {
             bean.filterMethods(method -> isBusinessMethod(method.getJavaMember())
                             && !method.isAnnotationPresent(Transactional.class))
@@ -71,9 +86,29 @@ class SessionBeans implements Extension {
         type.filterMethods(SessionBeans::isReference).forEach(setter -> setter.add(InjectLiteral.INSTANCE));
     }
 
+    /** Lets {@code beanName} choose among the EJBs of one interface, unless an alternative or a qualifier chooses already. */
+    void selectByName(@Observes ProcessInjectionPoint<?, ?> event, BeanManager beans) {
+        InjectionPoint point = event.getInjectionPoint();
+        EJB reference = point.getMember() instanceof AnnotatedElement member ? member.getAnnotation(EJB.class) : null;
+        if (reference == null || !(point.getType() instanceof Class<?> view)) {
+            return;
+        }
+        List<Class<?>> candidates =
+                application.stream().filter(view::isAssignableFrom).toList();
+        boolean chosen = candidates.stream()
+                .flatMap(type -> Arrays.stream(type.getAnnotations()))
+                .anyMatch(mark -> mark instanceof Alternative
+                        || mark instanceof Typed
+                        || (beans.isQualifier(mark.annotationType()) && !(mark instanceof Named)));
+        if (!chosen && candidates.stream().filter(SessionBeans::isSessionBean).count() > 1) {
+            names.find(reference.beanName())
+                    .ifPresent(named -> event.configureInjectionPoint().type(named));
+        }
+    }
+
     /** Creates the {@code @Startup} singletons. */
     void start(Instance<Object> beans) {
-        for (Class<?> type : eager) {
+        for (Class<?> type : names.inStartOrder(eager)) {
             Runnable create =
                     ((WeldClientProxy) beans.select(type, Any.Literal.INSTANCE).get()).getMetadata()
                             ::getContextualInstance;

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * </pre>
  *
  * <p>The application consists of the class directories other than the test's own, and of the jars that have a {@code
- * beans.xml} or {@code persistence.xml}. The configuration profile is {@code test}. Such tests never run in parallel
+ * beans.xml} or {@code persistence.xml}. A REST resource needs no scope to be injected.
+ * The configuration profile is {@code test}. Such tests never run in parallel
  * with each other.
  *
  * @see TestOutbox

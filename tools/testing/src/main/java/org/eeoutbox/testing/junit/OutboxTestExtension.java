@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import jakarta.enterprise.inject.Produces;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
+import org.eeoutbox.testing.internal.InjectedComponents;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -29,17 +31,22 @@ final class OutboxTestExtension implements BeforeEachCallback, ParameterResolver
         List<Object> instances = context.getRequiredTestInstances().getAllInstances();
         Deployment deployment = Deployment.of(context.getRequiredTestClass());
         Map<String, String> config = new HashMap<>();
+        List<Class<?>> tests = new ArrayList<>();
+        List<Class<?>> excluded = new ArrayList<>();
         for (Object instance : instances) {
+            tests.add(instance.getClass());
             Optional<OutboxTest> test = AnnotationSupport.findAnnotation(instance.getClass(), OutboxTest.class);
             if (test.isPresent()) {
                 deployment = deployment.change(
                         List.of(test.get().beans()), List.of(test.get().exclude()));
+                excluded.addAll(List.of(test.get().exclude()));
                 config.putAll(parse(test.get().config()));
             }
         }
         Container container = new Container();
         context.getStore(NAMESPACE).put(Container.class, (CloseableResource) container::close);
-        container.start(deployment.change(List.of(Holder.class), List.of()), config);
+        deployment = deployment.change(List.of(Holder.class), List.of());
+        container.start(InjectedComponents.addTo(deployment, tests, excluded), config);
         TestOutbox outbox = new TestOutbox(container);
         container.beans().select(Holder.class).get().outbox = outbox;
         context.getStore(NAMESPACE).put(TestOutbox.class, outbox);
