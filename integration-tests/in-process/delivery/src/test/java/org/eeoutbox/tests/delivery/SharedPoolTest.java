@@ -72,14 +72,15 @@ class SharedPoolTest extends SickConsumerCase {
                 fire(channel, aggregates("hanging-" + round + channel, 2), 1);
             }
             int hanging = 6 * round;
-            passTimeUntil(SLOW_AFTER, () -> answer.getQueueLength() == hanging);
+            passTimeUntil(Duration.ZERO, () -> answer.getQueueLength() == hanging);
             nodes.advance(SLOW_AFTER);
             node.awaitWatchdog();
 
             for (String channel : channels) {
                 List<String> sound = aggregates("sound-" + round + channel, 3);
                 fire(channel, sound, 1);
-                passTimeUntil(SLOW_AFTER, () -> SickConsumers.billed().containsAll(events(sound, 1)));
+                // The clock must not jump, or these calls would count as slow.
+                passTimeUntil(Duration.ZERO, () -> SickConsumers.billed().containsAll(events(sound, 1)));
             }
             assertThat(answer.getQueueLength()).as("calls that still hang").isEqualTo(hanging);
         }
