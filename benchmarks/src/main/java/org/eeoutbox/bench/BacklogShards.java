@@ -36,10 +36,6 @@ public record BacklogShards(IntFunction<String> ids, int aggregates) {
         return "(CAST('{" + byAggregate() + "}' AS integer[]))[" + event + " % " + aggregates + " + 1]";
     }
 
-    String mariaDb(String event) {
-        return "ELT(" + event + " % " + aggregates + " + 1, " + byAggregate() + ")";
-    }
-
     private String byAggregate() {
         return IntStream.range(0, aggregates)
                 .mapToObj(number -> Integer.toString(ShardHash.of("order", ids.apply(number), Drain.SHARDS)))

@@ -34,7 +34,7 @@ public final class DeferredIndexing {
     }
 
     /** One run of the retention, which indexes at most one closed partition. */
-    public void runAt(Instant time) throws SQLException {
+    private void runAt(Instant time) throws SQLException {
         history.index(time);
     }
 
@@ -42,18 +42,5 @@ public final class DeferredIndexing {
     public void finish() throws SQLException {
         runAt(Instant.now());
         runAt(Instant.now().plus(Duration.ofDays(7)));
-    }
-
-    /** Drops the B-trees of the dated partitions, so that they can be written to again. */
-    public void undo() throws SQLException {
-        transactions.run(sql -> {
-            for (String index : sql.strings("""
-                    SELECT CAST(i.indexrelid AS regclass) FROM pg_inherits p JOIN pg_index i ON i.indrelid = p.inhrelid
-                    WHERE p.inhparent = to_regclass('outbox_published') AND p.inhrelid <> to_regclass('outbox_published_default')
-                    AND pg_get_indexdef(i.indexrelid) LIKE '%USING btree%'""")) {
-                Sql.verbatim(sql.connection()).execute("DROP INDEX " + index);
-            }
-            return true;
-        });
     }
 }

@@ -21,7 +21,6 @@ import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.Relay;
 import org.eeoutbox.relay.engine.RelayConfig;
-import org.eeoutbox.relay.engine.RelayConfig.Policy;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -61,7 +60,7 @@ public final class Drain {
         TimedStore store = new TimedStore(new JdbcOutboxStore(
                 dataSource, new Schema(dataSource, Schema.Mode.VALIDATE, TableNames.DEFAULT), SHARDS, true));
         AtomicLong sent = new AtomicLong();
-        Relay relay = relay(store, sent, channels, Map.of());
+        Relay relay = relay(store, sent, channels);
         long begin = System.nanoTime();
         relay.start();
         relay.heartbeat();
@@ -78,7 +77,7 @@ public final class Drain {
     }
 
     /** Not started; counts what the broker has confirmed. */
-    Relay relay(OutboxStore store, AtomicLong sent, Set<String> channels, Map<String, Policy> policies) {
+    private Relay relay(OutboxStore store, AtomicLong sent, Set<String> channels) {
         BrokerDestination publisher = event -> publish(event, sent);
         return new Relay(
                 store,
@@ -93,7 +92,7 @@ public final class Drain {
                         Duration.ofSeconds(5),
                         1,
                         new RelayConfig.Retry(10, Duration.ofSeconds(60), Duration.ofMinutes(5)),
-                        policies),
+                        Map.of()),
                 new RelayRuntime(
                         Thread::new,
                         System::nanoTime,
