@@ -3,7 +3,9 @@ package org.eeoutbox.relay.engine;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.eeoutbox.spi.OutboxStore;
 import org.jspecify.annotations.NullMarked;
@@ -16,6 +18,9 @@ public final class PoolProbe {
     private static final long STILL_EXHAUSTED_NANOS = Duration.ofMillis(50).toNanos();
 
     private static final Duration TIMEOUT = Duration.ofMillis(300);
+
+    /** A waiting claim probes every 100 ms. The thread outlasts that gap and then ends, so it needs no shutdown. */
+    private static final long IDLE_MILLIS = 300;
 
     private final Runnable query;
     private final Executor thread;
@@ -38,9 +43,13 @@ public final class PoolProbe {
     }
 
     /** Probes a store's pool. The query has no channels, or a long poll would look like an exhausted pool. */
-    public static PoolProbe of(OutboxStore store, ThreadFactory threads, LongSupplier nanoClock) {
-        return new PoolProbe(
-                () -> store.pending(Set.of()), probe -> threads.newThread(probe).start(), nanoClock, TIMEOUT);
+    public static PoolProbe of(OutboxStore store, WorkerThreads threads, LongSupplier nanoClock) {
+        // Open Liberty keeps a closed connection until its context ends, so each query runs in a context of its own.
+        Executor context = threads.parts();
+        // Queries never overlap, but one may start just before the previous query's thread is idle.
+        Executor cachedThread = new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, IDLE_MILLIS, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), threads);
+        return new PoolProbe(() -> context.execute(() -> store.pending(Set.of())), cachedThread, nanoClock, TIMEOUT);
     }
 
     private boolean isAvailable() {

@@ -83,14 +83,14 @@ public final class StoreRelay {
         List<RelayListener> listeners = new ArrayList<>(List.of(states, claims));
         listeners.addAll(store.listeners());
         listeners.addAll(shared.listeners());
-        PoolProbe pool = PoolProbe.of(store.outbox(), shared.threads(), clock);
+        PoolProbe probe = PoolProbe.of(store.outbox(), shared.threads(), clock);
         this.relay = engine.apply(new RelayRuntime(
                 shared.threads(),
                 clock,
                 shared.random(),
                 shared.classifier(),
                 listeners,
-                new Backpressure(throttle, new BacklogPacer(parts.share(), clock), pool::isExhausted)));
+                new Backpressure(throttle, new BacklogPacer(parts.share(), clock), probe::isExhausted)));
     }
 
     /** The default store's relay, which keeps its workers' threads. The executor reads its backlog, so that no poll is delayed. */

@@ -87,6 +87,7 @@ class IdleStoresTest extends StoresFixture {
         passUntil(ofSeconds(28), () -> store.rows.openClaims() == 0);
         pass(ofSeconds(5));
         pass(ofSeconds(5));
+        awaitEndOfPoolProbes();
         assertThat(storeThreads()).isOne();
 
         store.broker.confirmAll();

@@ -158,6 +158,7 @@ class SharedChannelTest extends StoresFixture {
         eventually().until(() -> waiting.broker.open() == 1);
         passUntil(ofSeconds(2), () -> waiting.rows.openClaims() == 0);
         pass(ofSeconds(2));
+        awaitEndOfPoolProbes();
 
         consumerThreads.set(2);
         assertThat(capacityListeners).hasSize(1);

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -70,6 +71,7 @@ abstract class StoresFixture {
     volatile Thread supervisor;
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> probeThreads = ConcurrentHashMap.newKeySet();
     private final AtomicInteger supervisorReadings = new AtomicInteger();
     private final CountDownLatch testEnded = new CountDownLatch(1);
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -260,7 +262,15 @@ abstract class StoresFixture {
         Thread thread = new Thread(work);
         thread.setDaemon(true);
         threads.add(thread);
+        if (work.getClass().getEnclosingClass() == ThreadPoolExecutor.class) {
+            probeThreads.add(thread);
+        }
         return thread;
+    }
+
+    /** The thread of a {@link PoolProbe} expires in real time, shortly after the last claim has closed. */
+    void awaitEndOfPoolProbes() {
+        eventually().until(() -> probeThreads.stream().noneMatch(Thread::isAlive));
     }
 
     /** Without the supervisor and the default store's workers. */
