@@ -5,31 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
-import org.eeoutbox.lab.JdbcResource;
-import org.eeoutbox.lab.KafkaBroker;
-import org.eeoutbox.lab.PayaraMicro;
-import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.ParcelApi;
@@ -39,7 +27,7 @@ import org.eeoutbox.tests.quickstart.ShopClient;
  * Runs {@link Payments} twice on one database: with the jars of a release, and with today's. Each WAR has its own class loader,
  * relay and Kafka consumer group. It reads a topic of its own and {@link #BOTH}, so a test chooses who receives a record.
  */
-final class MixedCluster {
+final class MixedCluster extends ReleaseCluster {
 
     enum Node {
         OLD,
@@ -62,15 +50,6 @@ final class MixedCluster {
 
     static final String BOTH = "both";
 
-    private static final String UNIT = """
-            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-              <persistence-unit name="payments">
-                <jta-data-source>jdbc/payments</jta-data-source>
-                <mapping-file>META-INF/outbox-orm.xml</mapping-file>
-              </persistence-unit>
-            </persistence>
-            """;
-
     private static final String CONFIG = """
             node=%1$s
             outbox.schema=%2$s
@@ -88,16 +67,11 @@ final class MixedCluster {
             mp.messaging.incoming.payments.auto.commit.interval.ms=100
             """;
 
-    private final Path directory;
     private final String release;
-    private Postgres postgres;
-    private KafkaBroker kafka;
-    private KafkaProducer<String, String> producer;
     private Admin admin;
-    private PayaraMicro server;
 
     MixedCluster(Path directory, String release) {
-        this.directory = directory;
+        super(directory);
         this.release = release;
     }
 
@@ -105,51 +79,28 @@ final class MixedCluster {
         return await().atMost(ShopClient.TIMEOUT).pollInterval(Duration.ofMillis(50));
     }
 
-    /** Starts the servers, without an application. */
+    @Override
     void start() throws SQLException {
-        postgres = Postgres.builder().fsync(false).start();
+        super.start();
         execute("CREATE TABLE effect (id bigserial, consumer text, account text, number int, node text);"
                 + " CREATE TABLE failure (node text, account text, number int);"
                 + " CREATE TABLE poison (consumer text, account text, number int)");
-        server = PayaraMicro.builder()
-                .quickStart()
-                .directory(directory.resolve("payara"))
-                .library(postgres.product().driverJar())
-                .jdbcResource(JdbcResource.of("jdbc/payments", postgres))
-                .autodeploy()
-                .start();
-        kafka = KafkaBroker.builder().fast().start();
         List.of(Node.OLD.id(), Node.NEW.id(), BOTH).forEach(topic -> kafka.createTopic(topic, 1));
-        Map<String, Object> client = Map.of("bootstrap.servers", kafka.bootstrapServers());
-        producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
-        admin = Admin.create(client);
+        admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
     }
 
     void deploy(Node node, String schemaMode) throws IOException {
-        War war = War.create(warOf(node))
-                .withLibrariesOf(
-                        GettingStarted.WAR,
-                        jar -> node == Node.NEW || !jar.matches("outbox-(api|jpa|ejb-relay|hibernate|kafka)-\\d.*"))
-                .withClass(ParcelApi.class)
+        War war = node == Node.NEW ? currentWar(node.id()) : releasedWar(node.id(), release);
+        war.withClass(ParcelApi.class)
                 .withClass(Payments.class)
-                .withResource("META-INF/persistence.xml", UNIT)
                 .withResource(
                         GettingStarted.CONFIG,
                         CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat()));
-        if (node == Node.OLD) {
-            for (String module : List.of("api", "jpa", "ejb-relay")) {
-                war.withLibrary(ReleasedJars.of(release, module));
-            }
-        }
         server.deploy(war.path());
     }
 
     void undeploy(Node node) throws IOException {
-        server.undeploy(warOf(node));
-    }
-
-    private Path warOf(Node node) {
-        return directory.resolve(node.id() + ".war");
+        server.undeploy(warOf(node.id()));
     }
 
     void post(Node node, String path) throws IOException, InterruptedException {
@@ -158,23 +109,8 @@ final class MixedCluster {
 
     /** Sends an account's payment as another application's outbox does. Its number is its sequence. */
     RecordMetadata send(String topic, String account, int number) throws InterruptedException, ExecutionException {
-        String json = "{\"account\":\"" + account + "\",\"number\":" + number + "}";
-        var record = new ProducerRecord<>(topic, account, json);
-        Map.ofEntries(
-                        Map.entry("content-type", "application/json"),
-                        Map.entry("ce_specversion", "1.0"),
-                        Map.entry("ce_id", UUID.nameUUIDFromBytes(json.getBytes(UTF_8))),
-                        Map.entry("ce_source", "/bank"),
-                        Map.entry("ce_type", "paid"),
-                        Map.entry("ce_time", Instant.now()),
-                        Map.entry("ce_schemaversion", 1),
-                        Map.entry("ce_channel", "payments"),
-                        Map.entry("ce_aggregatetype", "account"),
-                        Map.entry("ce_subject", account),
-                        Map.entry("ce_sequence", number),
-                        Map.entry("ce_previoussequence", number - 1))
-                .forEach((name, value) ->
-                        record.headers().add(name, value.toString().getBytes(UTF_8)));
+        ProducerRecord<String, String> record = payment(topic, account, number);
+        record.headers().add("ce_time", Instant.now().toString().getBytes(UTF_8));
         return producer.send(record).get();
     }
 
@@ -189,30 +125,11 @@ final class MixedCluster {
         });
     }
 
-    void execute(String statement) throws SQLException {
-        try (Connection connection = postgres.dataSource().getConnection();
-                Statement sql = connection.createStatement()) {
-            sql.execute(statement);
-        }
-    }
-
-    List<String> column(String query) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Connection connection = postgres.dataSource().getConnection();
-                Statement sql = connection.createStatement();
-                ResultSet rows = sql.executeQuery(query)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
-        }
-        return values;
-    }
-
+    @Override
     void close() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {server, producer, admin, kafka, postgres}) {
-            if (each != null) {
-                each.close();
-            }
+        if (admin != null) {
+            admin.close();
         }
+        super.close();
     }
 }
