@@ -29,6 +29,13 @@ class DeploymentErrorsIT {
     private static final Map<String, WebArchive> APPLICATIONS = new LinkedHashMap<>();
     private static final String MAPPING = "<mapping-file>META-INF/outbox-orm.xml</mapping-file>";
 
+    private static final String GENERATION = "<properties><property name='"
+            + "jakarta.persistence.schema-generation.database.action' value='drop-and-create'/></properties>";
+
+    /** Fails if the index is missing. */
+    private static final String GENERATED_INDEX = "SELECT 'generated.outbox_event_claim'::regclass::oid";
+
+    private static String indexBeforeGeneration;
     private static Postgres postgres;
     private static Deployments server;
 
@@ -39,6 +46,7 @@ class DeploymentErrorsIT {
                 Postgres.builder().config("wal_level", "logical").fsync(false).start();
         JdbcResource[] resources = {
             Schemas.tables(postgres, "sound"),
+            Schemas.tables(postgres, "generated"),
             Schemas.empty(postgres, "tables"),
             Schemas.tables(postgres, "no_index", "DROP INDEX outbox_event_claim"),
             Schemas.tables(postgres, "older", "DELETE FROM outbox_schema WHERE version > 1"),
@@ -53,6 +61,7 @@ class DeploymentErrorsIT {
                             + " now() - interval '2 days')")
         };
         sql("SELECT pg_create_logical_replication_slot('reader', 'pgoutput')");
+        indexBeforeGeneration = sql(GENERATED_INDEX);
         addCapture();
         addUnits();
         add(
@@ -110,6 +119,7 @@ class DeploymentErrorsIT {
 
     private static void addUnits() {
         add("local", capture(unit("sound", MAPPING).replace("name=", "transaction-type='RESOURCE_LOCAL' name=")));
+        add("generation", capture(unit("generated", MAPPING + GENERATION)));
         add("nounit", capture(unit("sound", "")));
         add("twounits", capture(unit("sound", MAPPING) + unit("shards", MAPPING)));
         add("unmapped", capture(unit("sound", MAPPING) + unit("shards", "")));
@@ -194,10 +204,11 @@ class DeploymentErrorsIT {
                                 .isEqualTo("0"));
     }
 
-    /** The provider works before CDI starts: the refusal says it at the first deployment, but comes too late for it. */
+    /** The provider drops the table with its index before CDI starts, and the outbox then creates both again. */
     @Test
     void payaraLetsTheProviderReplaceTheTablesBeforeAnythingElseOfTheApplicationRuns() throws SQLException {
-        assertThat(sql("SELECT to_regclass('generated.outbox_event_claim')")).isNull();
+        assertThat(server.status("generation")).isEqualTo(200);
+        assertThat(sql(GENERATED_INDEX)).isNotEqualTo(indexBeforeGeneration);
     }
 
     /** The first value of the first row; {@code null} if there is none. */
