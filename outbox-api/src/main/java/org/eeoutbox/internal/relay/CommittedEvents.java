@@ -1,7 +1,6 @@
 package org.eeoutbox.internal.relay;
 
 import org.eeoutbox.spi.CapturedEvents;
-import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -12,14 +11,4 @@ import org.jspecify.annotations.NullMarked;
  * @param store the name of the store that has the events
  */
 @NullMarked
-public record CommittedEvents(CapturedEvents captured, String store) {
-
-    /**
-     * Events of the default store.
-     *
-     * @param captured what the transaction has stored
-     */
-    public CommittedEvents(CapturedEvents captured) {
-        this(captured, Tenants.DEFAULT_STORE);
-    }
-}
+public record CommittedEvents(CapturedEvents captured, String store) {}

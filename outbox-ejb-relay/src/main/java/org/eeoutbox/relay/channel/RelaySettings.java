@@ -66,15 +66,11 @@ public record RelaySettings(
      *
      * @param config where
      * @param channels the channels to serve
+     * @param formerNames the former names of consumers' channels, whose keys apply unless the present name has them
      * @param longestDelivery the longest that the broker's client of any channel goes on trying
      * @return the settings
      * @throws OutboxConfigurationException if a value breaks its rule; names key, value and rule
      */
-    static RelaySettings read(Config config, Set<String> channels, Duration longestDelivery) {
-        return read(config, channels, Map.of(), longestDelivery);
-    }
-
-    /** The same where consumers' channels have former names, whose keys apply unless the present name has them. */
     static RelaySettings read(
             Config config, Set<String> channels, Map<String, List<String>> formerNames, Duration longestDelivery) {
         ConfigReader settings = new ConfigReader(config);

@@ -206,12 +206,11 @@ public final class DeliveryEngine {
         local.forget(store);
     }
 
-    /** Feeds a channel's consumers from a connector's stream. */
-    public void subscribe(String channel, org.reactivestreams.Publisher<? extends Message<?>> stream) {
-        subscribe(channel, stream, message -> null);
-    }
-
-    /** The same, with a way to find the partitions of messages that do not name theirs. It is asked once for each. */
+    /**
+     * Feeds a channel's consumers from a connector's stream.
+     *
+     * @param assignments finds the partition of a message that does not name its own; called once for each message
+     */
     public void subscribe(
             String channel,
             org.reactivestreams.Publisher<? extends Message<?>> stream,

@@ -31,6 +31,7 @@ import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.relay.node.Node;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +142,8 @@ class NodeMetricsTest implements Host {
                 store.holdElsewhere(SHARD);
                 OutboxEvent event = store.append(SHARD, "a");
                 node.committed(new CommittedEvents(
-                        new Commit(Set.of(SHARD), List.of(new CapturedEvents.Captured(event.id(), SHARD, false)))));
+                        new Commit(Set.of(SHARD), List.of(new CapturedEvents.Captured(event.id(), SHARD, false))),
+                        Tenants.DEFAULT_STORE));
                 store.freeElsewhere(SHARD);
                 eventually().until(() -> {
                     node.tick();

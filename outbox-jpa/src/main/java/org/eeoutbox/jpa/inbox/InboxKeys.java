@@ -31,11 +31,6 @@ final class InboxKeys {
 
     private InboxKeys() {}
 
-    /** Records a delivery, and checks its order if a position is given. */
-    static Arrival receive(InboxTable table, ReceivedEvent event, Optional<Position> position) {
-        return receive(table, event, position, Optional.empty());
-    }
-
     /**
      * Records a delivery, and checks its order if a position is given. If a tenant is given, duplicates are detected
      * among that tenant's events.

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.inbox;
 
 import java.sql.Connection;
+import java.util.Optional;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
@@ -13,6 +14,7 @@ public final class DirectInbox {
     /** Returns the name of the event's {@link Arrival}. */
     public static String receive(Connection connection, Schema schema, String consumer, ReceivedEvent event) {
         InboxTable table = new InboxTable(new TransactionSql.ByConnection(connection), schema, consumer);
-        return InboxKeys.receive(table, event, event.position()).name();
+        return InboxKeys.receive(table, event, event.position(), Optional.empty())
+                .name();
     }
 }

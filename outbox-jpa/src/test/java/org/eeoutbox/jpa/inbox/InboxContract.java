@@ -143,7 +143,7 @@ abstract class InboxContract {
             receive(hanging, "billing", held);
             InboxTable table = new InboxTable(new TransactionSql.ByConnection(batch, 1), schema, "billing");
 
-            assertThatThrownBy(() -> InboxKeys.receive(table, held, held.position()))
+            assertThatThrownBy(() -> InboxKeys.receive(table, held, held.position(), Optional.empty()))
                     .cause()
                     .isInstanceOfSatisfying(
                             SQLException.class,
@@ -385,7 +385,7 @@ abstract class InboxContract {
     }
 
     private Arrival receive(Connection connection, String consumer, ReceivedEvent event) {
-        return InboxKeys.receive(table(connection, consumer), event, event.position());
+        return InboxKeys.receive(table(connection, consumer), event, event.position(), Optional.empty());
     }
 
     private InboxTable table(Connection connection, String consumer) {

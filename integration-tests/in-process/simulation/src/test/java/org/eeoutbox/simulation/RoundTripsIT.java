@@ -35,6 +35,7 @@ import org.eeoutbox.simulation.host.Databases;
 import org.eeoutbox.simulation.host.Proxies;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
+import org.eeoutbox.spi.Tenants;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -183,7 +184,8 @@ class RoundTripsIT {
         shards.stream()
                 .findFirst()
                 .ifPresent(shard -> node.committed(new CommittedEvents(
-                        new Commit(Set.of(new ShardId("orders", Integer.parseInt(shard))), List.of()))));
+                        new Commit(Set.of(new ShardId("orders", Integer.parseInt(shard))), List.of()),
+                        Tenants.DEFAULT_STORE)));
         eventually(() -> strings(pending).isEmpty());
         return CALLS.recorded();
     }

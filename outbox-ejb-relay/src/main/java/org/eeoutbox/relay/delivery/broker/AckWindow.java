@@ -84,11 +84,6 @@ final class AckWindow {
         return messages < maxMessages && bytes < MAX_BYTES;
     }
 
-    /** Adds a message that is in no order with any other. */
-    Slot add(Object partition, long payloadBytes) {
-        return add(partition, new Object(), payloadBytes);
-    }
-
     synchronized Slot add(Object partition, Object lane, long payloadBytes) {
         Slot slot = new Slot(partitions.computeIfAbsent(partition, Partition::new), lane, arrivals++, payloadBytes);
         slot.partition.slots.add(slot);

@@ -51,16 +51,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
             Function<Object, Envelope> reader,
             Function<Supplier<Envelope>, Delivery> delivery,
             Runnable reportFailure,
-            Supplier<Set<String>> paused) {
-
-        /** Consumers that are never paused. */
-        public Consumers(
-                Function<Object, Envelope> reader,
-                Function<Supplier<Envelope>, Delivery> delivery,
-                Runnable reportFailure) {
-            this(reader, delivery, reportFailure, Set::of);
-        }
-    }
+            Supplier<Set<String>> paused) {}
 
     private final ConsumerSettings settings;
     private final Consumers consumers;

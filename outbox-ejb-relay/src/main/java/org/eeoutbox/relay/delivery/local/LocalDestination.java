@@ -57,17 +57,7 @@ public final class LocalDestination implements Destination {
             BooleanSupplier paused,
             boolean batches,
             BiPredicate<Claimed, StoreHandle> holdsBack,
-            Supplier<Optional<String>> whyStopped) {
-
-        /** Consumers that take each row when it is due. */
-        public Consumers(
-                Function<LocalRow, Delivery> delivery,
-                Function<OutboxEvent, Optional<String>> whyUnknown,
-                BooleanSupplier paused,
-                boolean batches) {
-            this(delivery, whyUnknown, paused, batches, (row, store) -> false, Optional::empty);
-        }
-    }
+            Supplier<Optional<String>> whyStopped) {}
 
     /** What the destinations of one channel in all stores have in common. */
     private record Shared(String channel, Scheduler scheduler, JobSource source, StoreGate gate, Consumers consumers) {}

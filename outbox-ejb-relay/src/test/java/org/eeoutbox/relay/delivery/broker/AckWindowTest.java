@@ -49,14 +49,14 @@ class AckWindowTest {
 
     @Test
     void anAckMakesRoomForMessagesAndBytes() {
-        Slot large = window.add("p", 16L << 20);
+        Slot large = add("p", 16L << 20);
         assertThat(window.hasRoom()).isFalse();
         ack(large, "large");
 
-        Slot first = window.add("p", 1);
-        window.add("p", 1);
+        Slot first = add("p", 1);
+        add("p", 1);
         assertThat(window.hasRoom()).isTrue();
-        window.add("p", 1);
+        add("p", 1);
         assertThat(window.hasRoom()).isFalse();
 
         ack(first, "first");
@@ -65,9 +65,9 @@ class AckWindowTest {
 
     @Test
     void aFailureCountsDuringItsRetryAndUntilItsMessageIsFinished() {
-        Slot first = window.add("p", 0);
-        Slot second = window.add("p", 0);
-        window.add("q", 0);
+        Slot first = add("p", 0);
+        Slot second = add("p", 0);
+        add("q", 0);
         assertThat(window.hasFailures()).isFalse();
 
         window.failed(second);
@@ -84,8 +84,8 @@ class AckWindowTest {
     @Test
     void laterAcksWaitForANackAndThenReportTheRoom() {
         CompletableFuture<Void> nacked = new CompletableFuture<>();
-        respond(window.add("p", 0), "nack1", nacked);
-        ack(window.add("p", 0), "ack2");
+        respond(add("p", 0), "nack1", nacked);
+        ack(add("p", 0), "ack2");
         assertThat(steps).containsExactly("nack1");
 
         nacked.complete(null);
@@ -95,10 +95,10 @@ class AckWindowTest {
 
     @Test
     void onlyLaterMessagesOfItsPartitionFollowADroppedOne() {
-        Slot before = window.add("p", 0);
-        Slot dropped = window.add("p", 0);
-        Slot behind = window.add("p", 0);
-        Slot elsewhere = window.add("q", 0);
+        Slot before = add("p", 0);
+        Slot dropped = add("p", 0);
+        Slot behind = add("p", 0);
+        Slot elsewhere = add("q", 0);
 
         window.drop(dropped);
 
@@ -109,9 +109,9 @@ class AckWindowTest {
 
     @Test
     void duringAStopOnlyStartedMessagesAndThoseBeforeThemStart() {
-        Slot before = window.add("p", 0);
-        Slot started = window.add("p", 0);
-        Slot behind = window.add("p", 0);
+        Slot before = add("p", 0);
+        Slot started = add("p", 0);
+        Slot behind = add("p", 0);
         window.start(started);
 
         window.stop();
@@ -121,8 +121,8 @@ class AckWindowTest {
 
     @Test
     void drainingEndsWithTheAckOfTheLastStartedMessage() {
-        Slot started = window.add("p", 0);
-        window.add("p", 0);
+        Slot started = add("p", 0);
+        add("p", 0);
         window.start(started);
         Thread stopping = draining();
 
@@ -133,7 +133,7 @@ class AckWindowTest {
 
     @Test
     void drainingEndsWhenTheFirstMessageFails() {
-        Slot started = window.add("p", 0);
+        Slot started = add("p", 0);
         window.start(started);
         Thread stopping = draining();
 
@@ -144,18 +144,23 @@ class AckWindowTest {
 
     @Test
     void aDroppedMessageMakesRoom() {
-        window.drop(window.add("p", 16L << 20));
+        window.drop(add("p", 16L << 20));
 
         assertThat(window.hasRoom()).isTrue();
     }
 
     @Test
     void drainingEndsAtTheDeadline() throws InterruptedException {
-        window.start(window.add("p", 0));
+        window.start(add("p", 0));
         long deadline = System.nanoTime() + Duration.ofMillis(5).toNanos();
 
         window.awaitDrained(deadline);
 
         assertThat(System.nanoTime() - deadline).isNotNegative();
+    }
+
+    /** Adds a message that is in no order with any other. */
+    private Slot add(String partition, long payloadBytes) {
+        return window.add(partition, new Object(), payloadBytes);
     }
 }

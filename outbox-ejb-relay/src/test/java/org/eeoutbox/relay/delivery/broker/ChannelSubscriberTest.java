@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,7 +60,8 @@ class ChannelSubscriberTest {
                         supervision -> consumer.apply(event.get())
                                 .map(TestDeliveries::failure)
                                 .orElse(CallVerdict.DONE)),
-                () -> steps.add("failing"));
+                () -> steps.add("failing"),
+                Set::of);
         ChannelSubscriber subscriber = new ChannelSubscriber(settings, scheduler, consumers, assignments::get);
         scheduler.start();
         subscriber.onSubscribe(new Subscription() {

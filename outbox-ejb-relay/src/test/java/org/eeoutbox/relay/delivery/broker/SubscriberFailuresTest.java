@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,7 +68,7 @@ class SubscriberFailuresTest {
         return new ChannelSubscriber(
                 settings(action, Duration.ZERO),
                 scheduler,
-                new ChannelSubscriber.Consumers(reader, event -> delivery, () -> steps.add("failing")),
+                new ChannelSubscriber.Consumers(reader, event -> delivery, () -> steps.add("failing"), Set::of),
                 message -> partition);
     }
 

@@ -79,7 +79,13 @@ class LocalDestinationTest {
                 "orders",
                 scheduler,
                 new StoreGate(settings, System::nanoTime, tenant -> false),
-                new LocalDestination.Consumers(delivery, each -> Optional.of("unknown"), () -> false, false),
+                new LocalDestination.Consumers(
+                        delivery,
+                        each -> Optional.of("unknown"),
+                        () -> false,
+                        false,
+                        (claimed, handle) -> false,
+                        Optional::empty),
                 new StoreHandle("default", () -> parking, () -> true, () -> true));
     }
 

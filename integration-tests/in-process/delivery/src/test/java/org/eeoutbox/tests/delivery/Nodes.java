@@ -180,7 +180,8 @@ final class Nodes implements AutoCloseable {
 
                         @Override
                         public void cancel() {}
-                    }));
+                    }),
+                    message -> null);
             return acked;
         }
 

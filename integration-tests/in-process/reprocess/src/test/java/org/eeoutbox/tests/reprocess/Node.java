@@ -64,8 +64,9 @@ final class Node implements Host, AutoCloseable {
             new Link().enter();
         }
         if (subscribes) {
-            node.delivery().orElseThrow().subscribe("orders", (org.reactivestreams.Publisher<Message<?>>)
-                    this::subscribe);
+            node.delivery()
+                    .orElseThrow()
+                    .subscribe("orders", (org.reactivestreams.Publisher<Message<?>>) this::subscribe, message -> null);
         }
         node.startConsumers();
         var unused = heartbeat.scheduleWithFixedDelay(this::tick, 0, 20, TimeUnit.MILLISECONDS);
