@@ -104,13 +104,6 @@
           <execution>
             <id>classpath</id>
             <phase>package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/classpath</outputFile>
-            </configuration>
           </execution>
         </executions>
       </plugin>

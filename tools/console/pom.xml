@@ -192,9 +192,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
-          </systemPropertyVariables>
           <!-- The manual's logins read these, in the servers that the tests start. -->
           <environmentVariables>
             <CONSOLE_PASSWORD>test-password</CONSOLE_PASSWORD>

@@ -96,11 +96,8 @@
           <execution>
             <id>classpath</id>
             <phase>package</phase>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
             <configuration>
-              <outputFile>${project.build.directory}/classpath</outputFile>
+              <includeScope>test</includeScope>
             </configuration>
           </execution>
         </executions>

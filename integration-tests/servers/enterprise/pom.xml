@@ -100,12 +100,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
-            <outbox.tests.version>${project.version}</outbox.tests.version>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -116,7 +116,6 @@
           <argLine>@{argLine} -Djava.io.tmpdir=${project.build.directory}/tmp</argLine>
           <systemPropertyVariables>
             <outbox.tests.war-libraries>${project.build.directory}/war-libraries</outbox.tests.war-libraries>
-            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -65,11 +65,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <outbox.tests.maven>${maven.home}/bin/mvn</outbox.tests.maven>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>
