@@ -5,6 +5,7 @@ import static org.eeoutbox.relay.engine.RelayFixture.OTHER;
 import static org.eeoutbox.relay.engine.RelayFixture.SHARD;
 
 import java.util.stream.IntStream;
+import org.eeoutbox.relay.delivery.TestLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,17 @@ class BacklogPacerTest {
 
         assertThat(pacer.maxRows()).isEqualTo(250);
         assertThat(pauseAfterClaim(250, 40)).isEqualTo(120);
+    }
+
+    @Test
+    void yieldingIsLoggedWithTheLoadAndTheShare() {
+        try (TestLog log = new TestLog()) {
+            commitsIn(1_000, 199);
+            assertThat(log.lines("OUTBOX-207")).isEmpty();
+
+            commitsIn(1_000, 300);
+            assertThat(log.lines("OUTBOX-207")).singleElement().asString().contains("300 transactions", "25%");
+        }
     }
 
     @Test

@@ -102,7 +102,7 @@ abstract class GrowthContract {
         assertThat(backlog.read(channels(100)).values())
                 .extracting(Standing::pending)
                 .containsOnly((long) SHARDS);
-        assertThat(subqueries()).allMatch(count -> count <= most);
+        assertThat(subqueries()).isNotEmpty().allMatch(count -> count <= most);
     }
 
     private void pollAndReadGauges(Set<String> channels) {

@@ -500,6 +500,11 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
             store(8).open(Set.of("orders", "orders@invoicing"));
             assertThat(log.lines("OUTBOX-354")).hasSize(2);
             assertThat(log.lines("OUTBOX-104")).isEmpty();
+
+            insert("orders", 3, "b", null, "x");
+            execute("UPDATE outbox_event SET occurred_at = '2026-01-01 00:00:00'");
+            store(8).open(Set.of("billing"));
+            assertThat(log.lines("OUTBOX-104")).as("for an ordinary channel").hasSize(1);
         }
     }
 

@@ -160,8 +160,9 @@ class SickConsumerStatusTest {
         waiting(BILLING, 0, "running", "running", report);
 
         for (String text : new String[] {reason(BILLING), run("doctor").out()}) {
-            assertThat(text).contains(report).doesNotContain("by themselves", "Restore", "retried", "being delivered");
+            assertThat(text).contains(report).doesNotContain("by themselves", "Restore", "retried");
         }
+        assertThat(reason(BILLING)).isEqualTo(report);
     }
 
     @Test

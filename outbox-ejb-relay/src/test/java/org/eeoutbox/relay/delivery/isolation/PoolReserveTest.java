@@ -52,7 +52,7 @@ class PoolReserveTest {
         free = 13;
 
         assertThat(fill(true, 0)).isEqualTo(100);
-        assertThat(counts).allMatch(wanted -> wanted <= 13);
+        assertThat(counts).isNotEmpty().allMatch(wanted -> wanted <= 13);
     }
 
     @Test
