@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
 public final class DeliveryEngine {
 
     /**
-     * What the engine takes from the relay's settings.
+     * The relay's settings that the delivery engine needs.
      *
      * @param source the CloudEvents source of local events
      * @param localConcurrency the default concurrency of a local channel
@@ -72,7 +72,7 @@ public final class DeliveryEngine {
 
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
-    /** How long a pause may be delayed, so that the calls that have finished are not repeated after it. */
+    /** How long a pause may wait for a connector to commit, so that finished calls are not repeated after the pause. */
     private static final Duration PAUSE_GRACE = Duration.ofSeconds(2);
 
     private final ConsumerRegistry registry;
@@ -92,7 +92,12 @@ public final class DeliveryEngine {
     private volatile Optional<MissedEventsMonitor> rollout = Optional.empty();
     private volatile boolean stopping;
 
-    /** The parking is asked for on channels with {@code on-failure=park}, and when a local call outlasts its claim. */
+    /**
+     * Creates the engine with a scheduler for each channel, without starting it.
+     *
+     * @param parking supplies the default store's parking when it is needed, as with {@code on-failure=park} or when a
+     *     local call outlasts its claim
+     */
     public DeliveryEngine(
             ConsumerRegistry registry,
             Supplier<Parking> parking,
@@ -151,7 +156,10 @@ public final class DeliveryEngine {
         local.add(events, scheduler, gate, limits.diverts());
     }
 
-    /** Reads the pauses, and records that this node runs. To be called at each heartbeat. Blocks while the database does. */
+    /**
+     * Reads which consumers are paused, records that this node is running, and checks for missed events. To be called
+     * at each heartbeat. May block on the database.
+     */
     public void refresh() {
         if (pauses.refresh(clock.getAsLong())) {
             record.refresh();
@@ -163,7 +171,10 @@ public final class DeliveryEngine {
         return pauses;
     }
 
-    /** A paused consumer is not called, so the messages that a connector can only ack together have to finish first. */
+    /**
+     * Lets the connectors of these channels commit before a pause begins. A paused consumer is not called, so messages
+     * that can only be acked together must finish first.
+     */
     private void commitBeforePause(Set<String> channels) {
         long deadline = System.nanoTime() + PAUSE_GRACE.toNanos();
         List<ChannelSubscriber> pausing = subscribers.stream()
@@ -173,35 +184,44 @@ public final class DeliveryEngine {
         pausing.forEach(subscriber -> subscriber.awaitCommit(deadline));
     }
 
-    /** The channels in which the consumers have parked under their former names. */
+    /** Returns the parking channels that the consumers had under their former names. */
     public Set<String> formerChannels() {
         return local.former().names();
     }
 
-    /** Takes those channels over, unless another deployment has the name. Blocks while the database does. */
+    /**
+     * Takes over the parking channels of the consumers' former names, unless another deployment still uses a name. May
+     * block on the database.
+     */
     public void refreshFormerChannels() {
         local.former().refresh(routes.defaultStore());
     }
 
-    /** Adds an observer of all calls, such as metrics. What it throws is dropped. */
+    /** Adds an observer of all calls, such as metrics. The observer's exceptions are ignored. */
     public void observe(CallObserver observer) {
         observers.add(observer);
     }
 
-    /** Adds the default store's local channels and those of its parked events to the destinations of the other channels. */
+    /**
+     * Returns the relay's destinations for the default store: the given broker destinations, plus the local channels
+     * and parking channels.
+     */
     public Destinations destinations(Destinations brokers) {
         return local.destinations(brokers);
     }
 
     /**
-     * The same for any store. All stores share each channel's threads and capacity. It replaces the earlier destinations of a
-     * listed store of that name, and does not block.
+     * Returns the relay's destinations for a store: the given broker destinations, plus the local channels and parking
+     * channels. All stores share each channel's threads and capacity. Replaces the earlier destinations of a tenant
+     * store with the same name. Does not block.
      */
     public Destinations destinations(Destinations brokers, Store store) {
         return local.destinations(brokers, store);
     }
 
-    /** Releases the channels of a listed store whose relay has stopped, and interrupts the calls that it has left behind. */
+    /**
+     * Releases the channels of a tenant store whose relay has stopped, and interrupts its calls that are still running.
+     */
     public void forget(Store store) {
         local.forget(store);
     }
@@ -231,7 +251,10 @@ public final class DeliveryEngine {
         subscriber.subscribeTo(stream);
     }
 
-    /** {@code Tenants.derive} is the application's code, and a connector's thread lacks the application's context. */
+    /**
+     * Returns the function that creates a received message's delivery. It runs {@code Tenants.derive} in the
+     * application's context, which a connector's thread lacks.
+     */
     private Function<Supplier<Envelope>, Delivery> arrivals(ChannelDeliveries channel) {
         if (!routes.hasTenants()) {
             return channel::received;
@@ -244,13 +267,18 @@ public final class DeliveryEngine {
                     context.execute(() -> delivery.set(channel.received(event)));
                 }
             } catch (RuntimeException | LinkageError e) {
-                // The delivery tries again on a managed thread, and fails there with the cause.
+                // The delivery reads the message again on a managed thread, and reports the failure there.
             }
             return requireNonNullElseGet(delivery.get(), () -> channel.received(event));
         };
     }
 
-    /** Reports the events that consumers miss in a rolling release. Call it before the start. The table is asked for once the store answers. */
+    /**
+     * Enables the report of events that new consumers miss during a rolling deployment. Must be called before {@link
+     * #start}.
+     *
+     * @param table called only once the store is reachable
+     */
     public void watchRollouts(Supplier<MissedEvents> table) {
         List<MissedEvents.Interest> own = registry.channels().stream()
                 .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
@@ -262,7 +290,10 @@ public final class DeliveryEngine {
         }
     }
 
-    /** The listener through which the relays of all stores report their local deliveries, for {@link #watchRollouts}. */
+    /**
+     * Returns the listener through which the relays of all stores report local deliveries, so that missed events can be
+     * detected. Empty unless that detection is enabled.
+     */
     public Optional<RelayListener> rolloutListener() {
         return rollout.map(RelayListener.class::cast);
     }
@@ -277,7 +308,7 @@ public final class DeliveryEngine {
                                 .toList()));
     }
 
-    /** How the calls of one of those have been going. */
+    /** Returns a consumer's isolation state, such as whether it is diverted or its circuit breaker is open. */
     public ConsumerIsolation isolation(String channel, String consumer) {
         return requireNonNull(deliveries.get(channel)).recipients().stream()
                 .filter(each -> each.name().equals(consumer))
@@ -301,7 +332,10 @@ public final class DeliveryEngine {
                 .toList();
     }
 
-    /** The channels that have a stopped consumer, and the other channels from brokers that make no progress, by name. */
+    /**
+     * Returns the channels that have a stopped consumer, and the broker channels that make no progress for another
+     * reason, sorted by name.
+     */
     public List<StalledConsumer> stalledConsumers() {
         Map<String, StalledConsumer> byCalls = new HashMap<>();
         deliveries.forEach((channel, events) -> StoppedConsumers.describe(events.recipients())
@@ -315,12 +349,18 @@ public final class DeliveryEngine {
                 .toList();
     }
 
-    /** Logs the consumers that calls have stopped since the last time, and those that go on again. */
+    /**
+     * Logs the consumers that have been stopped by calls that do not return, or have recovered, since this method last
+     * ran.
+     */
     public void logStoppedConsumers() {
         deliveries.forEach(stopped::logChanges);
     }
 
-    /** For how long the oldest failing or waiting message of a broker's channel has been retried on this node; else zero. */
+    /**
+     * Returns how long the oldest failing or waiting message of a broker's channel has been retried on this node, or
+     * zero if there is none.
+     */
     public Duration retryAge(String channel) {
         return subscribers.stream()
                 .flatMap(subscriber -> subscriber.stalls().retryAge(channel).stream())
@@ -328,20 +368,26 @@ public final class DeliveryEngine {
                 .orElse(Duration.ZERO);
     }
 
-    /** Lets the retries run that are due. Only a clock that has jumped needs this, since the schedulers sleep in real time. */
+    /**
+     * Starts the retries that are due. Needed only after the injected clock has jumped, since the schedulers sleep in
+     * real time.
+     */
     public void releaseDueRetries() {
         schedulers.values().forEach(Scheduler::releaseDueJobs);
     }
 
-    /** No consumer is called before this. */
+    /** Starts the schedulers of all channels. No consumer is called until then. */
     public void start() {
         schedulers.values().forEach(Scheduler::start);
     }
 
     /**
-     * Stops the relay while local consumers can still finish, and lets received events finish that lie before started ones,
-     * or share their transaction, since those would otherwise come again. On a paused channel they cannot finish. From now on a failure costs its event no attempt, since the
-     * consumer's beans may be gone. Calls that run beyond the grace are interrupted, and get a moment to roll back.
+     * Stops delivery. The relay stops first, while local consumers can still finish.
+     *
+     * <p>A broker's event is still processed if it precedes a started one or shares its transaction, since the started
+     * event would otherwise be redelivered. A paused channel cannot do that. From now on a failure uses no attempt,
+     * since the consumer's beans may be gone. Calls that outlast {@code grace} are interrupted, and get a moment to
+     * roll back.
      */
     public void stop(Duration grace, Runnable stopRelay) {
         long deadline = System.nanoTime() + grace.toNanos();

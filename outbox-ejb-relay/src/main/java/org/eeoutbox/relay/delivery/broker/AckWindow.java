@@ -21,11 +21,14 @@ final class AckWindow {
     /** Sends an ack or a nack, and must not throw. */
     @FunctionalInterface
     interface Response {
-        /** Later responses wait until the result has completed normally. */
+        /**
+         * Sends the ack or nack. The partition's later acks and nacks wait until the returned future has completed
+         * normally.
+         */
         CompletableFuture<?> send();
     }
 
-    /** One message. */
+    /** The place of one unacked message in its partition's order. */
     static final class Slot {
 
         private final Partition partition;
@@ -44,7 +47,7 @@ final class AckWindow {
         }
     }
 
-    /** Exists while it has slots. */
+    /** The unacked messages of one partition, in order of arrival. Removed when the last one is gone. */
     private static final class Partition {
 
         private final Object key;
@@ -57,7 +60,10 @@ final class AckWindow {
             this.key = key;
         }
 
-        /** Whether waiting can get further started events acked. */
+        /**
+         * Whether a stop should keep waiting for this partition: a started message is unacked, and the oldest message
+         * is not waiting for a retry.
+         */
         boolean isDraining() {
             Slot first = slots.element();
             return first.number <= lastStarted && !first.failing;
@@ -74,7 +80,12 @@ final class AckWindow {
     private long bytes;
     private boolean stopping;
 
-    /** The listener is run when room has been made outside {@link #finish}. */
+    /**
+     * Creates a window for up to {@code maxMessages} unacked messages.
+     *
+     * @param onLateRoom runs when an ack or nack completes asynchronously, and so frees room after {@link #finish} has
+     *     returned
+     */
     AckWindow(int maxMessages, Runnable onLateRoom) {
         this.onLateRoom = onLateRoom;
         this.maxMessages = maxMessages;
@@ -92,7 +103,10 @@ final class AckWindow {
         return slot;
     }
 
-    /** Returns whether the message may be delivered. During a stop it may only if a started one would otherwise come again. */
+    /**
+     * Marks a message as started, and returns whether it may be delivered. During a stop, it may only if the ack of an
+     * already started message depends on it.
+     */
     synchronized boolean start(Slot slot) {
         if (stopping && slot.number > slot.partition.lastStarted) {
             return false;
@@ -102,7 +116,7 @@ final class AckWindow {
         return true;
     }
 
-    /** The message waits for a retry, which a stop does not wait for. */
+    /** Marks a message as waiting for a retry, so that a stop does not wait for it. */
     synchronized void failed(Slot slot) {
         slot.failing = true;
         slot.hasFailed = true;
@@ -116,7 +130,7 @@ final class AckWindow {
                 .anyMatch(slot -> slot.hasFailed && slot.response == null);
     }
 
-    /** Frees a message without a response. The connector delivers it again, here or elsewhere. */
+    /** Removes a message without an ack or nack. The connector delivers it again, to this node or another. */
     void drop(Slot slot) {
         synchronized (this) {
             slot.partition.firstDropped = Math.min(slot.partition.firstDropped, slot.number);
@@ -124,12 +138,18 @@ final class AckWindow {
         finish(slot, () -> CompletableFuture.completedFuture(null));
     }
 
-    /** If so, its response must send nothing, or the offset could pass the dropped one. */
+    /**
+     * Whether an earlier message of the partition was dropped. This message must then be neither acked nor nacked, or
+     * the committed offset could pass the dropped one.
+     */
     synchronized boolean followsDropped(Slot slot) {
         return slot.number > slot.partition.firstDropped;
     }
 
-    /** The response runs without the lock, on this thread or one that finishes an earlier message. */
+    /**
+     * Sends a message's ack or nack once those of the partition's earlier messages have been sent. It runs without the
+     * lock, on this thread or on one that finishes an earlier message.
+     */
     void finish(Slot slot, Response response) {
         Partition partition = slot.partition;
         synchronized (this) {
@@ -142,7 +162,7 @@ final class AckWindow {
         release(partition, nextResponse(partition, false));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Responses do not throw.
+    @SuppressWarnings("FutureReturnValueIgnored") // Response.send() never throws.
     private void release(Partition partition, @Nullable Response first) {
         for (Response next = first; next != null; next = nextResponse(partition, true)) {
             CompletableFuture<?> sent = next.send();
@@ -154,7 +174,10 @@ final class AckWindow {
         }
     }
 
-    /** A slot counts until its response has run, so that a window of one requests nothing before the ack. */
+    /**
+     * Returns the ack or nack of a partition's oldest message, or null if that is not ready. A message occupies the
+     * window until its response has been sent, so that a window of one requests nothing before the ack.
+     */
     private synchronized @Nullable Response nextResponse(Partition partition, boolean firstIsDone) {
         if (firstIsDone) {
             bytes -= partition.slots.remove().bytes;
@@ -169,7 +192,10 @@ final class AckWindow {
         return response;
     }
 
-    /** From now on only the messages before started ones can start, and those of other partitions that they wait for. */
+    /**
+     * Begins a stop. From now on, a message can start only if a started one waits for it, directly or indirectly, in
+     * its partition or its aggregate.
+     */
     synchronized void stop() {
         stopping = true;
         List<Slot> newestFirst = partitions.values().stream()
@@ -185,7 +211,11 @@ final class AckWindow {
         }
     }
 
-    /** Waits until each partition's started messages are acked, or blocked by a failing one; at most until a nano time. */
+    /**
+     * Waits until each partition's started messages are acked, or blocked by a failing one.
+     *
+     * @param deadline when to stop waiting, by {@link System#nanoTime}
+     */
     synchronized void awaitDrained(long deadline) throws InterruptedException {
         while (deadline - System.nanoTime() > 0 && partitions.values().stream().anyMatch(Partition::isDraining)) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());

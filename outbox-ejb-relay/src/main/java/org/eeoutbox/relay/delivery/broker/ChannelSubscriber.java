@@ -29,23 +29,27 @@ import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /**
- * Feeds a scheduler from a connector. A failed event is retried in place, which keeps the order; and the connector sees no
- * nack, which by default would stop SmallRye's Kafka channel. Thread-safe.
+ * Subscribes to a connector's messages and submits them to the channel's scheduler. A failed event stays unacked while
+ * it is retried, which keeps the order and avoids a nack, which by default would stop SmallRye's Kafka channel.
+ * Thread-safe.
  */
 public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     private static final int MAX_UNACKED = 10_000;
 
-    /** How long after its end a connector is reported, and how often again. It may just have shut down before the outbox. */
+    /**
+     * The delay before a stopped connector is reported, and between reports. The connector may merely have shut down
+     * just before the outbox.
+     */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     /**
-     * The consumers of the channel.
+     * The callbacks through which a subscriber reaches its channel's consumers.
      *
      * @param reader turns a connector's message into an event
-     * @param delivery is given what reads the event, which fails for an unreadable message
+     * @param delivery creates a delivery from a supplier of the event, which throws for an unreadable message
      * @param reportFailure shows the consumers as failing in the metrics
-     * @param paused the names of those that an operator has paused
+     * @param paused the names of the consumers that an operator has paused
      */
     public record Consumers(
             Function<Object, Envelope> reader,
@@ -63,10 +67,10 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private final Function<Message<?>, @Nullable Assignment> assignments;
     private final LogLimiter limiter;
 
-    /** Stands in for the partition of a connector that has none. */
+    /** The single partition that all messages get if the connector has no partitions. */
     private final Assignment unpartitioned = new Assignment();
 
-    /** The partitions whose revocation will be reported. */
+    /** The partitions on which this subscriber has registered its revocation listener. */
     private final Set<Assignment> watched = ConcurrentHashMap.newKeySet();
 
     /** Whether a message has been requested and has not arrived. */
@@ -76,10 +80,13 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private volatile @Nullable Subscription subscription;
     private volatile boolean stopped;
 
-    /** A nack has stopped the connector, which delivers all unacked messages again after a restart. */
+    /** Whether a nack has stopped the connector, which delivers all unacked messages again after a restart. */
     private volatile boolean halted;
 
-    /** Unless it reads ahead, the channel takes one event at a time, in the broker's order. */
+    /**
+     * Creates a channel's subscriber. Unless the channel reads ahead, it receives one event at a time, in the broker's
+     * order.
+     */
     public ChannelSubscriber(
             ConsumerSettings settings,
             Scheduler scheduler,
@@ -112,17 +119,24 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return stalls;
     }
 
-    /** As {@code @Incoming} names it. */
+    /** Returns the channel's name as written in {@code @Incoming}. */
     public String channel() {
         return settings.channel();
     }
 
-    /** Has a connector with a {@link ReceiveTransaction} stop receiving. {@link #awaitCommit} must follow. */
+    /**
+     * Asks a connector with a {@link ReceiveTransaction} to stop receiving before a pause. {@link #awaitCommit} must
+     * follow.
+     */
     public void prepareForPause() {
         beginDrain(ReceiveTransaction::drainForPause);
     }
 
-    /** Lets the messages of a {@link ReceiveTransaction} finish, until one fails or at most until a {@link System#nanoTime()}. */
+    /**
+     * Waits until the messages of the connector's {@link ReceiveTransaction} have finished, or one has failed.
+     *
+     * @param deadline when to stop waiting, by {@link System#nanoTime}
+     */
     public void awaitCommit(long deadline) {
         try {
             drain.await(deadline);
@@ -132,8 +146,8 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     /**
-     * No longer retries events or reports failures. Once a {@link ReceiveTransaction} has ended, it also requests nothing more, and
-     * starts only the events that lie before started ones.
+     * Stops retrying events and reporting failures. Once any {@link ReceiveTransaction} has ended, no more messages are
+     * requested, and an event starts only if it precedes a started one.
      */
     public void stop() {
         CompletionStage<?> drained = beginDrain(ReceiveTransaction::drainForStop);
@@ -166,8 +180,9 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     }
 
     /**
-     * Keeps a second event or batch ready for each thread. Reactive Streams allows only one caller at a time and no
-     * recursion, so a caller that finds another one at work leaves its request to that one.
+     * Requests the next message if there is room, so that each thread has a second event or batch ready. Reactive
+     * Streams forbids concurrent and recursive requests, so a thread that is already in this method makes the other
+     * threads' requests too.
      */
     private void requestMore() {
         for (int pending = requesters.getAndIncrement() == 0 ? 1 : 0;
@@ -205,7 +220,10 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         requestMore();
     }
 
-    /** A revocation ends the pauses between retries, so that those messages are dropped and free their lanes. */
+    /**
+     * Returns a message's partition, and listens for its revocation. A revocation cuts the retry delays short, so that
+     * the partition's messages are dropped and no longer block their aggregates.
+     */
     private Assignment assignmentOf(Message<?> message) {
         Assignment assignment = requireNonNullElse(
                 message instanceof Assignment.Member member ? member.assignment() : assignments.apply(message),
@@ -219,7 +237,10 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return assignment;
     }
 
-    /** Null if the message cannot be read. Each run of its delivery then tries again, and fails with the cause. */
+    /**
+     * Reads a message's event, or returns null if it is unreadable. Each delivery attempt then reads it again, and
+     * reports the failure.
+     */
     private @Nullable Envelope read(Message<?> message) {
         try {
             return consumers.reader().apply(message);
@@ -228,7 +249,10 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         }
     }
 
-    /** The lane that keeps an event in order with the others of its aggregate. One without an aggregate gets its own. */
+    /**
+     * Returns the scheduler lane that keeps an event in order with the others of its aggregate. An event without an
+     * aggregate gets a lane of its own.
+     */
     Object laneOf(@Nullable Envelope event, StoreAffinity owner) {
         Aggregate aggregate =
                 event == null ? null : Aggregates.of(event.metadata()).orElse(null);
@@ -261,7 +285,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return consumers.paused().get();
     }
 
-    /** Whether all consumers wait for a paused one. */
+    /** Whether the whole channel waits, because a consumer is paused and its events cannot be parked. */
     boolean isPaused() {
         return !settings.parks() && !pausedConsumers().isEmpty();
     }
@@ -270,7 +294,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return halted;
     }
 
-    /** A nack has stopped the connector. */
+    /** Stops delivery and reports the failure after a nack has stopped the connector. */
     void halt(Throwable cause) {
         halted = true;
         ended(cause);

@@ -38,16 +38,16 @@ import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * Feeds a scheduler from one channel of the relay: a local channel, or the channel of one consumer's parked events. The
- * success of the calls is the ack. Thread-safe.
+ * Submits the relay's events of one local channel or parking channel to the consumers' scheduler. An event is acked
+ * when its calls have succeeded. Thread-safe.
  */
 public final class LocalDestination implements Destination {
 
     /**
-     * The consumers of the channel's rows.
+     * The callbacks through which a destination reaches its channel's consumers.
      *
      * @param whyUnknown tells why a row has to stay for another deployment
-     * @param paused whether they wait for an operator
+     * @param paused whether an operator has paused the consumers
      * @param batches whether its rows may form batches, which parked copies do not
      * @param whyStopped the cause and the remedy, if the rows wait for calls that do not return
      */
@@ -71,7 +71,11 @@ public final class LocalDestination implements Destination {
     private final PoolShortage shortage;
     private final LogLimiter limiter;
 
-    /** The gate is that of the scheduler. */
+    /**
+     * Creates a channel's destination for one store.
+     *
+     * @param gate the store gate that the scheduler uses
+     */
     public LocalDestination(
             String channel, Scheduler scheduler, StoreGate gate, Consumers consumers, StoreHandle store) {
         this(
@@ -93,12 +97,15 @@ public final class LocalDestination implements Destination {
         this.limiter = new LogLimiter(clock);
     }
 
-    /** The same channel in another store. The two share their capacity, so a store that sends nothing costs nothing. */
+    /**
+     * Returns this channel's destination for another store. The two share their capacity, so an idle store uses none of
+     * it.
+     */
     public LocalDestination in(StoreHandle other) {
         return new LocalDestination(shared, other);
     }
 
-    /** Its relay has stopped. */
+    /** Cancels this destination's jobs and removes its listeners, after its store's relay has stopped. */
     public void close() {
         capacityListeners.forEach(shared.source()::remove);
         sends.values().forEach(shared.scheduler()::cancel);
@@ -110,7 +117,10 @@ public final class LocalDestination implements Destination {
         return new LocalClaim(chains.get(), store, shared.consumers(), this::submit, ahead);
     }
 
-    /** The engine keeps each aggregate's order, so every event has a lane of its own. */
+    /**
+     * Submits an event to the scheduler. Each event gets a lane of its own, since the relay already keeps each
+     * aggregate's order.
+     */
     private void submit(LocalClaim.Link link, Consumer<SendResult> result) {
         CompletableFuture<SendResult> ended = new CompletableFuture<>();
         UUID id = link.row.event().id();
@@ -204,7 +214,10 @@ public final class LocalDestination implements Destination {
         return report.toString();
     }
 
-    /** A call that began before its event was parked belongs to no reserved row, so the parked events that wait for it report it. */
+    /**
+     * Returns the longest slow call of this parking channel's consumer. A call that began before its event was parked
+     * has no reserved row to show it, so the parked events that wait for it report it.
+     */
     private Optional<SlowCall> longestCallOfOwnConsumer() {
         return shared.scheduler().slowCalls().stream()
                 .filter(call -> Parking.channel(call.channel(), call.consumer()).equals(shared.channel()))
@@ -216,7 +229,7 @@ public final class LocalDestination implements Destination {
         wakeRelay = wake;
     }
 
-    /** An event has been parked on this channel. */
+    /** Wakes the relay, because an event has been parked in a shard of this channel. */
     public void stored(ShardId shard) {
         wakeRelay.accept(shard);
     }
