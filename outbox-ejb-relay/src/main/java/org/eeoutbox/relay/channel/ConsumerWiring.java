@@ -75,7 +75,7 @@ public final class ConsumerWiring {
         Parking parking = parks ? bean.get() : null;
         DeliveryEngine engine = new DeliveryEngine(
                 registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock);
-        engine.watchRollouts(() -> beans.select(MissedEvents.class).get());
+        engine.reportMissedEvents(() -> beans.select(MissedEvents.class).get());
         return Optional.of(engine);
     }
 

@@ -89,7 +89,7 @@ public final class DeliveryEngine {
     private final Pauses pauses;
     private final NodeRecord record;
     private final Set<String> relayed;
-    private volatile Optional<MissedEventsMonitor> rollout = Optional.empty();
+    private volatile Optional<MissedEventsMonitor> missedEvents = Optional.empty();
     private volatile boolean stopping;
 
     /**
@@ -143,11 +143,11 @@ public final class DeliveryEngine {
         String channel = events.channel().name();
         ConsumerSettings settings = events.channel().settings();
         int concurrency = limits.concurrency();
-        int apart = limits.diverts() ? events.recipients().size() * limits.mostCalls() : 0;
+        int dedicated = limits.diverts() ? events.recipients().size() * limits.mostCalls() : 0;
         StoreGate gate = new StoreGate(settings, clock, routes::forgetIfRetired);
         Scheduler scheduler = new Scheduler(
                 settings,
-                new CallThreads(concurrency, settings.spareThreads(), apart, threads),
+                new CallThreads(concurrency, settings.spareThreads(), dedicated, threads),
                 clock,
                 BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
@@ -163,7 +163,7 @@ public final class DeliveryEngine {
     public void refresh() {
         if (pauses.refresh(clock.getAsLong())) {
             record.refresh();
-            rollout.ifPresent(MissedEventsMonitor::checkIfDue);
+            missedEvents.ifPresent(MissedEventsMonitor::checkIfDue);
         }
     }
 
@@ -279,14 +279,14 @@ public final class DeliveryEngine {
      *
      * @param table called only once the store is reachable
      */
-    public void watchRollouts(Supplier<MissedEvents> table) {
+    public void reportMissedEvents(Supplier<MissedEvents> table) {
         List<MissedEvents.Interest> own = registry.channels().stream()
                 .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
                 .toList();
         if (!own.isEmpty()) {
             MissedEventsMonitor monitor = new MissedEventsMonitor(table, own, clock);
             observe(monitor);
-            rollout = Optional.of(monitor);
+            missedEvents = Optional.of(monitor);
         }
     }
 
@@ -294,8 +294,8 @@ public final class DeliveryEngine {
      * Returns the listener through which the relays of all stores report local deliveries, so that missed events can be
      * detected. Empty unless that detection is enabled.
      */
-    public Optional<RelayListener> rolloutListener() {
-        return rollout.map(RelayListener.class::cast);
+    public Optional<RelayListener> missedEventsListener() {
+        return missedEvents.map(RelayListener.class::cast);
     }
 
     /** The names of each channel's consumers. */
@@ -407,7 +407,7 @@ public final class DeliveryEngine {
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
             record.stop();
             if (!grace.isZero()) {
-                rollout.ifPresent(MissedEventsMonitor::finish);
+                missedEvents.ifPresent(MissedEventsMonitor::finish);
             }
             registry.channels().forEach(ConsumerChannel::close);
         }

@@ -121,7 +121,7 @@ final class Publishing {
         Destinations brokers = parts.brokers();
         List<RelayListener> shared = new ArrayList<>(List.of(activity));
         metrics.ifPresent(shared::add);
-        delivery.flatMap(DeliveryEngine::rolloutListener).ifPresent(shared::add);
+        delivery.flatMap(DeliveryEngine::missedEventsListener).ifPresent(shared::add);
         parts.sendSpans().ifPresent(shared::add);
         shared.addAll(host.listeners());
         return new StoreRelays(
