@@ -2,11 +2,13 @@ package org.eeoutbox.spi;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
+import org.eeoutbox.internal.config.InvisibleCharacters;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.Spelling;
 
@@ -22,6 +24,8 @@ public final class KnownKeys {
     /** What outboxctl reads, often in the shell that also starts the application or its tests. */
     private static final List<String> OF_OUTBOXCTL =
             List.of("OUTBOX_URL", "OUTBOX_USER", "OUTBOX_PASSWORD", "OUTBOX_DRIVER");
+
+    private static final Pattern EXPRESSION = Pattern.compile("\\$\\{(?:ENV=|env\\.)?([\\w.-]+)");
 
     private static final List<Setting> SETTINGS = List.of(Setting.values());
     private static final List<String> KEYS =
@@ -41,20 +45,59 @@ public final class KnownKeys {
     public static List<String> strangers(Config config) {
         List<String> strangers = new ArrayList<>(MappedEvent.strangers(config));
         ConfigKeys keys = new ConfigKeys(config);
-        for (String key : keys.names()) {
-            if (key.startsWith(PREFIX)
-                    && !key.startsWith(MappedEvent.PREFIX)
-                    && !isListEntry(key, keys)
-                    && !isKnown(keys.hasVariable(key) ? ConfigKey.variableOf(key) : ConfigKey.of(key))) {
-                String meant = GENERAL_KEYS.stream()
-                        .filter(general -> Spelling.isTypoOf(key, general))
-                        .findFirst()
-                        .orElseGet(() -> Spelling.nearest(key, KEYS));
-                strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '" + meant
-                        + "'?");
+        strangers.addAll(InvisibleCharacters.warnings(keys));
+        for (String name : keys.names()) {
+            ConfigKey written = ConfigKey.of(name);
+            String key = written.meant();
+            if (!key.startsWith(PREFIX)
+                    || key.startsWith(MappedEvent.PREFIX)
+                    || InvisibleCharacters.isDamaged(name)
+                    || !isMistake(key, keys)) {
+                continue;
+            }
+            if (!written.isVariable()) {
+                strangers.add("The configuration key '" + key + "' is unknown and has no effect; did you mean '"
+                        + nearest(key) + "'?");
+            } else if (keys.names().stream().noneMatch(other -> other.startsWith(PREFIX) && written.is(other))) {
+                // Payara lists no key for a variable.
+                strangers.add("The environment variable '" + name + "' is unknown and has no effect; did you mean '"
+                        + nearest(key).replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) + "'?");
             }
         }
         return strangers;
+    }
+
+    private static boolean isMistake(String key, ConfigKeys keys) {
+        if (isListEntry(key, keys)) {
+            return false;
+        }
+        if (!keys.hasVariable(key)) {
+            return !isKnown(ConfigKey.of(key));
+        }
+        return !isKnown(ConfigKey.variableOf(key)) && resemblesASetting(key) && !isInAnExpression(key, keys);
+    }
+
+    /** The environment is shared with the application and its scripts, which may have an {@code OUTBOX_DB_URL}. */
+    private static boolean resemblesASetting(String key) {
+        List<String> words = Spelling.words(key);
+        return words.size() > 1
+                && KEYS.stream()
+                        .anyMatch(known -> Spelling.isTypoOf(key, known)
+                                || Spelling.isTypoOf(
+                                        words.get(1), Spelling.words(known).get(1)));
+    }
+
+    private static boolean isInAnExpression(String key, ConfigKeys keys) {
+        return keys.definitions().stream()
+                .flatMap(definition -> EXPRESSION.matcher(definition.value()).results())
+                .anyMatch(reference -> ConfigKey.variableOf(key).is(reference.group(1)));
+    }
+
+    private static String nearest(String key) {
+        return GENERAL_KEYS.stream()
+                .filter(general -> Spelling.isTypoOf(key, general))
+                .findFirst()
+                .orElseGet(() -> Spelling.nearest(key, KEYS));
     }
 
     /**

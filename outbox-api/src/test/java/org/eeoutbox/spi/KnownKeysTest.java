@@ -85,6 +85,41 @@ class KnownKeysTest {
                 .isEmpty();
     }
 
+    /** Payara lists a variable only as it is written. */
+    @ParameterizedTest
+    @CsvSource({
+        "OUTBOX_INBOX_RETENSION,OUTBOX_INBOX_RETENTION",
+        "outbox_inbox_retension,OUTBOX_INBOX_RETENTION",
+        "OUTBOX_INBOXRETENTION,OUTBOX_INBOX_RETENTION",
+        "OUTBOX_DEFAULT,OUTBOX_DEFAULTS",
+        "OUTBOX_RELAI_MAX_HOLD,OUTBOX_RELAY_MAX_HOLD",
+        "OUTBOX_CONSUMER_ORDERS_BATCH_SICE,OUTBOX_CONSUMER_<CHANNEL>_BATCH_SIZE"
+    })
+    void aMisspeltVariableIsReportedWithoutAGuessedKey(String wrong, String right) {
+        assertThat(KnownKeys.strangers(config(Map.of(wrong, "1"))))
+                .singleElement()
+                .asString()
+                .contains("'" + wrong + "'", "'" + right + "'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OUTBOX_URL", "OUTBOX_PASSWORD", "OUTBOX_PORT", "OUTBOX_RELAY_SERVICE_HOST", "OUTBOX_RELAY_SERVICE_PORT_HTTP",
+        "OUTBOX_CONSUMER_PORT_8080_TCP_ADDR", "OUTBOX_DB_URL", "OUTBOX_VERSION", "OUTBOX_TESTS_PASSWORD", "OUTBOX__",
+        "outbox_inbox_retention"
+    })
+    void aVariableThatIsRightOrMeantForOthersIsNotReported(String variable) {
+        assertThat(KnownKeys.strangers(config(Map.of(variable, "1")))).isEmpty();
+        assertThat(strangers(variable)).isEmpty();
+    }
+
+    @Test
+    void aVariableThatAnExpressionReadsIsNotReported() {
+        assertThat(KnownKeys.strangers(
+                        config(Map.of("OUTBOX_PAYLOAD_KEY", "1", "outbox.payload.keys", "k1:${OUTBOX_PAYLOAD_KEY}"))))
+                .isEmpty();
+    }
+
     private static List<String> strangers(String variable) {
         String guessed = variable.toLowerCase(Locale.ROOT).replace('_', '.');
         return KnownKeys.strangers(config(Map.of(variable, "1", guessed, "1")));
@@ -97,6 +132,8 @@ class KnownKeysTest {
 
         assertThat(KnownKeys.strangers(config(Map.of(key, "1")))).isEmpty();
         assertThat(strangers(KnownKeys.variable(key))).isEmpty();
+        assertThat(KnownKeys.strangers(config(Map.of(KnownKeys.variable(key), "1"))))
+                .isEmpty();
         assertThat(KnownKeys.strangers(config(Map.of(key + "x", "1")))).hasSize(1);
         assertThat(strangers(KnownKeys.variable(key + "x"))).hasSize(1);
     }

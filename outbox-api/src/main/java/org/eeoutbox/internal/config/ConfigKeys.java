@@ -58,6 +58,11 @@ public final class ConfigKeys {
                         prefix -> Stream.of(prefix, ConfigKey.variableOf(prefix).text()))
                 .toList();
         for (String listed : config.getPropertyNames()) {
+            String meant = InvisibleCharacters.intendedKey(listed);
+            if (!meant.equals(listed) && raw(meant).isPresent()) {
+                // The server still lists a key that PropertiesRepairs has replaced.
+                continue;
+            }
             String profile =
                     prefixes.stream().filter(listed::startsWith).findFirst().orElse("");
             String name = listed.substring(profile.length());

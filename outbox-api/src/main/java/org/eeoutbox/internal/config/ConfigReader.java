@@ -95,7 +95,7 @@ public final class ConfigReader {
     <T> T read(String key, T fallback, String rule, Function<String, T> parser) {
         Optional<String> text = text(key);
         try {
-            return text.map(parser).orElse(fallback);
+            return text.map(InvisibleCharacters::withPlainSpaces).map(parser).orElse(fallback);
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             // No cause: servers report the root cause of a failed deployment, and the parser's does not name the key.
             throw invalid(key, text.orElseThrow(), rule);

@@ -24,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores what servers lose of a {@code microprofile-config.properties} that starts with a byte order mark: the first
  * key in UTF-8, all keys in UTF-16. Also strips the name of the profile, which Payara takes with a trailing blank.
- * Other files add no source.
+ * Restores the outbox's keys that have {@link InvisibleCharacters} around them. Other files add no source.
  */
 public final class PropertiesRepairs implements ConfigSourceProvider {
 
     private static final String BOM = "\uFEFF";
+    private static final String MALFORMED = "\uFFFD";
     private static final List<Charset> CHARSETS =
             List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
 
@@ -65,18 +66,27 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
             connection.setUseCaches(false); // A cached jar would outlive a redeployment.
             try (InputStream in = connection.getInputStream()) {
                 byte[] bytes = in.readAllBytes();
-                Map<String, String> seen = parse(new String(bytes, StandardCharsets.UTF_8));
+                String utf8 = new String(bytes, StandardCharsets.UTF_8);
+                String unmarked = utf8.contains(MALFORMED) ? new String(bytes, StandardCharsets.ISO_8859_1) : utf8;
+                Map<String, String> seen = parse(unmarked);
                 for (Charset charset : CHARSETS) {
                     String text = new String(bytes, charset);
                     if (text.startsWith(BOM)) {
-                        return new PropertiesFile(url.toString(), parse(text.substring(1)), seen.keySet());
+                        return new PropertiesFile(url.toString(), parseRepaired(text.substring(1)), seen.keySet());
                     }
                 }
-                return new PropertiesFile(url.toString(), seen, seen.keySet());
+                return new PropertiesFile(url.toString(), parseRepaired(unmarked), seen.keySet());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + url, e);
         }
+    }
+
+    /** An intact line wins over a damaged one with the same key. */
+    private static Map<String, String> parseRepaired(String text) throws IOException {
+        Map<String, String> values = new HashMap<>(parse(InvisibleCharacters.repair(text)));
+        parse(text).forEach(values::replace);
+        return values;
     }
 
     private static Map<String, String> parse(String text) throws IOException {
@@ -99,19 +109,21 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
             return given.matches("-?\\d{1,9}") ? Integer.parseInt(given) : ConfigSource.DEFAULT_ORDINAL;
         }
 
-        /** Ranks just below the file, so that its profiled keys still win, or just above if it has such keys itself. */
+        /** A profile's keys rank just above the file, and the others just below it, so that profiled keys still win. */
         Stream<ConfigSource> lost(boolean ofProfile) {
             Map<String, String> lost = new HashMap<>(intended);
             lost.keySet().removeAll(seenByServer);
             if (lost.isEmpty()) {
                 return Stream.empty();
             }
-            boolean profiled = ofProfile || lost.keySet().stream().anyMatch(key -> key.startsWith("%"));
-            int ordinal = ordinal();
-            return Stream.of(
-                    lost.containsKey(ConfigSource.CONFIG_ORDINAL)
-                            ? new Source(name, ordinal, intended)
-                            : new Source(name, ordinal + (profiled ? 1 : -1), lost));
+            if (lost.containsKey(ConfigSource.CONFIG_ORDINAL)) {
+                return Stream.of(new Source(name, ordinal(), intended));
+            }
+            Map<Integer, Map<String, String>> byOrdinal = new HashMap<>();
+            lost.forEach((key, value) -> byOrdinal
+                    .computeIfAbsent(ordinal() + (ofProfile || key.startsWith("%") ? 1 : -1), unused -> new HashMap<>())
+                    .put(key, value));
+            return byOrdinal.entrySet().stream().map(each -> new Source(name, each.getKey(), each.getValue()));
         }
     }
 
