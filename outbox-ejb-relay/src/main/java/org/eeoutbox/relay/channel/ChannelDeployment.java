@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
@@ -19,7 +21,9 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.host.FiredClasses;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
@@ -32,6 +36,7 @@ import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.MessagingDefaults;
 import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.RelayMode;
@@ -45,7 +50,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @SuppressWarnings("NullAway.Init") // Each step sets what the later ones read.
-public class ChannelDeployment {
+public class ChannelDeployment implements UnpublishedChannels {
 
     // Before the fields, some of which need that API.
     {
@@ -56,7 +61,8 @@ public class ChannelDeployment {
     final MessagingDefaults defaults = new MessagingDefaults();
     final MessagingEnvironment environment = new MessagingEnvironment();
 
-    private final Set<Outboxed> events = new HashSet<>();
+    private final Set<Class<?>> eventClasses = ConcurrentHashMap.newKeySet();
+    private final FiredClasses fired = new FiredClasses();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
     private final List<OutboxConfigurationException> problems = new CopyOnWriteArrayList<>();
     private final ChannelUsers users = new ChannelUsers();
@@ -79,9 +85,19 @@ public class ChannelDeployment {
     /** Notes the event classes that a type is or fires. */
     public void addEvents(AnnotatedType<?> type) {
         for (Class<?> eventClass : EventClasses.shownBy(type)) {
-            boolean foreign = ApplicationLoader.isOfAnother(ChannelDeployment.class, eventClass.getClassLoader());
-            (foreign ? eventsOfOtherWars : events).add(eventClass.getAnnotation(Outboxed.class));
+            if (isOfAnotherWar(eventClass.getClassLoader())) {
+                eventsOfOtherWars.add(eventClass.getAnnotation(Outboxed.class));
+            } else {
+                eventClasses.add(eventClass);
+            }
         }
+        if (!isOfAnotherWar(type.getJavaClass().getClassLoader())) {
+            fired.add(type);
+        }
+    }
+
+    private static boolean isOfAnotherWar(ClassLoader loader) {
+        return ApplicationLoader.isOfAnother(ChannelDeployment.class, loader);
     }
 
     /** Notes how a type uses channels, and returns its methods that the outbox could call. Needs the API of Reactive Messaging. */
@@ -104,10 +120,15 @@ public class ChannelDeployment {
     }
 
     DeploymentPlan planFor(MessagingSupport messaging) {
+        Set<Outboxed> events = new HashSet<>();
+        Set<Outboxed> eventsOfOthers = new HashSet<>(eventsOfOtherWars);
+        for (Class<?> eventClass : eventClasses) {
+            (fired.contains(eventClass) ? events : eventsOfOthers).add(eventClass.getAnnotation(Outboxed.class));
+        }
         facts = new DeploymentFacts(
                 ConfigProvider.getConfig(ApplicationLoader.of(ChannelDeployment.class)),
                 Set.copyOf(events),
-                Set.copyOf(eventsOfOtherWars),
+                Set.copyOf(eventsOfOthers),
                 consumers.facts(),
                 users.byChannel(),
                 messaging);
@@ -182,6 +203,9 @@ public class ChannelDeployment {
         plan.notices().stream()
                 .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
                 .forEach(PendingLogMessage::log);
+        unrelayed()
+                .forEach(channel ->
+                        PendingLogMessage.of(ConsumerLog.ONLY_CONSUMED, channel).log());
         ignoredKeys = new KeyChecks(facts).report(plan, connects);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
@@ -195,6 +219,29 @@ public class ChannelDeployment {
             direct.open(plan, facts.config(), beans);
         }
         wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);
+    }
+
+    @Override
+    public Set<String> unpublishedChannels(ClassLoader capture) {
+        if (isOfAnotherWar(capture)) {
+            return Set.of();
+        }
+        Set<String> channels = unrelayed();
+        if (!channels.isEmpty()
+                && new ConfigReader(facts.config()).get(Setting.DEFAULTS).number() < 3) {
+            // The released sets store these events, which another application on the same tables may publish.
+            channels.removeAll(new ChannelPlanner(facts).onlyConsumed(plan));
+        }
+        return channels;
+    }
+
+    private Set<String> unrelayed() {
+        Set<String> channels = new TreeSet<>();
+        if (plan.relay().isPresent()) {
+            eventClasses.forEach(each -> channels.add(Channels.of(each.getAnnotation(Outboxed.class), facts.config())));
+            channels.removeAll(plan.relayed());
+        }
+        return channels;
     }
 
     /** Closes the channels' connections, after the node has stopped. */

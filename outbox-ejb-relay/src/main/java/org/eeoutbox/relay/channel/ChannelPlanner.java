@@ -21,7 +21,6 @@ import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.channel.ChannelPlan.Outgoing;
 import org.eeoutbox.relay.channel.ChannelPlan.Transport;
-import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerPlanner;
 import org.eeoutbox.relay.messaging.KeyAudit;
@@ -66,11 +65,7 @@ final class ChannelPlanner {
             planEach(facts.consumers().channels(), channels, plan -> withConsumers(plan, ofOutbox));
             // A consumer that names the wrong channel would also make the right one seem to lack a connector.
             if (mode == RelayMode.POLLING && problemsOf(channels).findAny().isEmpty()) {
-                for (String channel : consumers.onlyConsumed(consumersOf(channels))) {
-                    if (ofOutbox.remove(channel)) {
-                        notices.add(PendingLogMessage.of(ConsumerLog.ONLY_CONSUMED, channel));
-                    }
-                }
+                ofOutbox.removeAll(consumers.onlyConsumed(consumersOf(channels)));
                 unfed.withoutApi(ofOutbox).ifPresent(problems::add);
                 ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
                 KeyAudit keys = new KeyChecks(facts).audit();
@@ -92,12 +87,19 @@ final class ChannelPlanner {
                         .toList());
     }
 
+    /** The channels of the event classes that the application receives from a broker and does not publish. */
+    Set<String> onlyConsumed(DeploymentPlan plan) {
+        return consumers.onlyConsumed(plan.consumers());
+    }
+
+    /** A channel with a destination is relayed even if nothing appears to fire its events, since some may be stored. */
     private Set<String> outboxChannels() {
         Set<String> names = new TreeSet<>(Channels.configured(config));
         facts.events().forEach(event -> names.add(Channels.of(event, config)));
-        facts.eventsOfOtherWars().stream()
+        facts.eventsOfOthers().stream()
                 .map(event -> Channels.of(event, config))
                 .filter(consumers::hasDestination)
+                .filter(channel -> !facts.users().containsKey(channel))
                 .forEach(names::add);
         return names;
     }

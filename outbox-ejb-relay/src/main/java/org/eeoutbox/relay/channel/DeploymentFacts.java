@@ -12,15 +12,15 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Everything that the channels are planned from, as it is known after the discovery of types.
  *
- * @param events the marks of the application's event classes
- * @param eventsOfOtherWars those of the other WARs in the same EAR
+ * @param events the marks of the event classes that the application appears to fire
+ * @param eventsOfOthers the marks of a shared jar's remaining classes, and of those of the other WARs in the same EAR
  * @param users where the application itself sends to a channel or injects it, by channel
  */
 @NullMarked
 record DeploymentFacts(
         Config config,
         Set<Outboxed> events,
-        Set<Outboxed> eventsOfOtherWars,
+        Set<Outboxed> eventsOfOthers,
         ConsumerFacts consumers,
         Map<String, String> users,
         MessagingSupport messaging) {

@@ -34,7 +34,7 @@ record KeyChecks(DeploymentFacts facts) {
     KeyAudit audit() {
         Set<String> names = new TreeSet<>(Channels.configured(facts.config()));
         facts.events().forEach(event -> names.add(Channels.of(event, facts.config())));
-        facts.eventsOfOtherWars().forEach(event -> names.add(Channels.of(event, facts.config())));
+        facts.eventsOfOthers().forEach(event -> names.add(Channels.of(event, facts.config())));
         names.addAll(facts.consumers().channels());
         names.addAll(facts.users().keySet());
         return new KeyAudit(facts.config(), names);

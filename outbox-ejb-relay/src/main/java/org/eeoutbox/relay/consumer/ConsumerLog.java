@@ -25,7 +25,7 @@ public enum ConsumerLog implements LogMessage {
     ONLY_CONSUMED(
             327,
             Level.INFO,
-            "Channel '%s' is not relayed, since the application only consumes its events. If it fires them too, name the channel in 'outbox.channels'."),
+            "Channel '%s' is not relayed, since the application does not appear to fire its events. If it does, name the channel in 'outbox.channels' and give it an outgoing connector."),
     RETRYING(328, Level.WARNING, "Retrying event %s on channel '%s'%s: %s"),
     UNDELIVERED(
             329,

@@ -65,6 +65,14 @@ class ChannelExtensionTest {
         Event<Hidden> hidden;
     }
 
+    static class OrderFirer {
+        @Inject
+        Event<OrderPlaced> placed;
+
+        @Inject
+        Event<OrderCancelled> cancelled;
+    }
+
     static class OwnEmitter {
         @Inject
         @Channel("orders")
@@ -373,7 +381,7 @@ class ChannelExtensionTest {
 
     @Test
     void aChannelWithoutAConnectorFailsTheDeployment() {
-        assertThatThrownBy(() -> start())
+        assertThatThrownBy(() -> start(new Class<?>[] {OrderFirer.class}))
                 .satisfies(thrown -> assertThat(problem(thrown)).hasMessageContaining("no connector"));
     }
 
@@ -398,10 +406,19 @@ class ChannelExtensionTest {
     @ParameterizedTest
     @ValueSource(classes = {OwnEmitter.class, OwnParameter.class, OwnWriter.class})
     void anApplicationThatUsesAChannelOfTheOutboxFailsTheDeployment(Class<?> user) {
-        assertThatThrownBy(() -> start(new Class<?>[] {user}, connectorWide()))
+        assertThatThrownBy(() -> start(new Class<?>[] {user, OrderFirer.class}, connectorWide()))
                 .satisfies(thrown -> assertThat(problem(thrown))
                         .hasMessageContaining("'orders' belongs to the outbox")
                         .hasMessageContaining(user.getName()));
+    }
+
+    @Test
+    void theChannelOfAClassThatIsNotFiredIsLeftToTheApplicationsEmitter() {
+        start(new Class<?>[] {OwnEmitter.class}, connectorWide());
+        ChannelExtension extension = container.getBeanManager().getExtension(ChannelExtension.class);
+
+        assertThat(extension.channels()).containsExactly("outbox");
+        assertThat(extension.unpublishedChannels(getClass().getClassLoader())).containsExactly("orders");
     }
 
     @Test

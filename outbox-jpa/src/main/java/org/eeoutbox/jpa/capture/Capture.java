@@ -82,6 +82,9 @@ public class Capture implements Outbox {
     private Payloads payloads;
 
     @Inject
+    private ClassSettings classSettings;
+
+    @Inject
     private FiredTypes fired;
 
     private TransactionSynchronizationRegistry registry;
@@ -158,6 +161,7 @@ public class Capture implements Outbox {
     void fire(Object event, EventType type) {
         try {
             requireTransaction(type.type());
+            classSettings.checkAtFire(type);
             add(payloads.message(type, event));
         } catch (OutboxException e) {
             throw refused(e);

@@ -23,6 +23,7 @@ import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.jpa.capture.tenant.RouteCheck;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -43,8 +44,18 @@ public class CaptureBeans {
 
     @Produces
     @Singleton
-    static CaptureConfig config(CaptureDeployment deployment) {
-        return deployment.captureConfig();
+    static CaptureConfig config(CaptureDeployment deployment, HostModule host) {
+        Set<String> unpublished = new HashSet<>();
+        for (UnpublishedChannels relay : host.defaultBeans(UnpublishedChannels.class)) {
+            unpublished.addAll(relay.unpublishedChannels(CaptureBeans.class.getClassLoader()));
+        }
+        return deployment.captureConfig().withoutChannels(unpublished);
+    }
+
+    @Produces
+    @Singleton
+    static ClassSettings classSettings(CaptureDeployment deployment, Payloads payloads) {
+        return new ClassSettings(payloads, deployment.unusedClasses());
     }
 
     @Produces
@@ -177,10 +188,10 @@ public class CaptureBeans {
     }
 
     /** Sensitive content that nothing protects fails the start. */
-    void start(@Observes Startup startup, CaptureDeployment deployment, Payloads payloads) {
+    void start(@Observes Startup startup, CaptureDeployment deployment, ClassSettings settings) {
         MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
         deployment.types().forEach(type -> {
-            payloads.check(type);
+            settings.checkAtStart(type);
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
         });
     }

@@ -55,6 +55,13 @@ record CaptureConfig(
                 reader.get(Setting.CAPTURE).choice(EntityCapture.Mode.class, "'entity' or 'sql'"));
     }
 
+    CaptureConfig withoutChannels(Set<String> removed) {
+        Set<String> rest = new TreeSet<>(channels);
+        rest.removeAll(removed);
+        return new CaptureConfig(
+                defaultChannel, Set.copyOf(rest), shards, maxPayloadBytes, schema, retention, tables, mode);
+    }
+
     private static TableNames tables(Config config) {
         return new TableNames(
                 config.getOptionalValue(TableNames.SCHEMA_KEY, String.class).orElse(TableNames.DEFAULT.schema()),

@@ -40,6 +40,8 @@ public class CaptureDeployment {
 
     private static final long LONGEST_START_SECONDS = 60;
 
+    final UsedClasses used = new UsedClasses();
+
     private final Set<Class<?>> eventClasses = new LinkedHashSet<>();
     private final List<EventType> types = new ArrayList<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
@@ -58,6 +60,7 @@ public class CaptureDeployment {
     /** Notes the event classes that a type is or fires. */
     public void addType(AnnotatedType<?> type) {
         eventClasses.addAll(EventClasses.shownBy(type));
+        used.add(type);
     }
 
     /** Reads the classes, the configuration and the outbox's persistence unit, and returns what must fail the deployment. */
@@ -198,6 +201,14 @@ public class CaptureDeployment {
      */
     List<EventType> types() {
         return List.copyOf(types);
+    }
+
+    /** The event classes that the application appears neither to fire nor to consume. */
+    Set<Class<?>> unusedClasses() {
+        return types.stream()
+                .filter(type -> !used.contains(type))
+                .map(EventType::eventClass)
+                .collect(Collectors.toSet());
     }
 
     /** The type that captures events of a class; empty if there is none. */

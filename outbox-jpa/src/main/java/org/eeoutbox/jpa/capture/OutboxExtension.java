@@ -34,6 +34,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
     void noteConsumers(@Observes ProcessManagedBean<?> bean) {
         if (!ApplicationLoader.isOfAnother(
                 OutboxExtension.class, bean.getBean().getBeanClass().getClassLoader())) {
+            used.add(bean.getAnnotatedBeanClass());
             bean.getAnnotatedBeanClass().getMethods().forEach(method -> missingRelay.note(method.getJavaMember()));
         }
     }

@@ -1,0 +1,62 @@
+package org.eeoutbox.jpa.capture;
+
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.FiredClasses;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.jspecify.annotations.NullMarked;
+
+/** The event classes that an application fires, consumes or maps, as opposed to the rest of a shared jar. Thread-safe. */
+@NullMarked
+final class UsedClasses {
+
+    private record Parameter(Class<?> type, List<String> channels) {
+
+        /** A supertype may be that of all services' events, so it counts only on the event's own channel. */
+        boolean takes(EventType event) {
+            return event.eventClass().isAssignableFrom(type)
+                    || (type.isAssignableFrom(event.eventClass()) && channels.contains(event.channel()));
+        }
+    }
+
+    private final FiredClasses fired = new FiredClasses();
+    private final Set<Parameter> consumed = ConcurrentHashMap.newKeySet();
+
+    void add(AnnotatedType<?> type) {
+        if (ApplicationLoader.isOfAnother(UsedClasses.class, type.getJavaClass().getClassLoader())) {
+            return;
+        }
+        fired.add(type);
+        for (AnnotatedMethod<?> annotated : type.getMethods()) {
+            Method method = annotated.getJavaMember();
+            if (!method.isBridge() && Stream.of(method.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)) {
+                ConsumerSignature consumer = new ConsumerSignature(type.getJavaClass(), List.of(method));
+                Stream.of(method.getGenericParameterTypes())
+                        .forEach(each -> addParameter(consumer.resolve(each), consumer.channels()));
+            }
+        }
+    }
+
+    private void addParameter(Type type, List<String> channels) {
+        if (type instanceof Class<?> plain) {
+            consumed.add(new Parameter(plain, channels));
+        } else if (type instanceof ParameterizedType generic) {
+            addParameter(generic.getRawType(), channels);
+            Stream.of(generic.getActualTypeArguments()).forEach(each -> addParameter(each, channels));
+        }
+    }
+
+    boolean contains(EventType event) {
+        boolean mapped = !event.eventClass().isAnnotationPresent(Outboxed.class);
+        return mapped || fired.contains(event.eventClass()) || consumed.stream().anyMatch(each -> each.takes(event));
+    }
+}
