@@ -22,4 +22,13 @@ public interface HostLogin {
      * @return a sentence for an error message
      */
     String advice();
+
+    /**
+     * Describes a failed check in the host's terms, from which the host chooses an HTTP status.
+     *
+     * @return the cause for the outbox's exception; empty if the host has none
+     */
+    default Optional<RuntimeException> denial() {
+        return Optional.empty();
+    }
 }

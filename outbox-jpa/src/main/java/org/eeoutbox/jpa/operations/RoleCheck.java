@@ -35,7 +35,8 @@ final class RoleCheck {
                     .or(() -> suppliedCaller(beans, roles))
                     .or(() -> webCaller(beans, roles))
                     .orElseThrow(() -> new OutboxRoleRequiredException(
-                            need + ". " + host.get().advice()));
+                            need + ". " + host.get().advice(),
+                            host.get().denial().orElse(null)));
         }
         try {
             return ContainerCaller.inAnyRole(beans, roles)

@@ -1,6 +1,8 @@
 package org.eeoutbox.quarkus.internal;
 
 import io.quarkus.arc.Arc;
+import io.quarkus.security.ForbiddenException;
+import io.quarkus.security.UnauthorizedException;
 import io.quarkus.security.identity.SecurityIdentity;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -30,5 +32,16 @@ public class IdentityLogin implements HostLogin {
     @Override
     public String advice() {
         return "Call them in a request whose SecurityIdentity has that role.";
+    }
+
+    @Override
+    public Optional<RuntimeException> denial() {
+        if (!Arc.container().requestContext().isActive()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                identity.isAnonymous()
+                        ? new UnauthorizedException("The caller has not logged in.")
+                        : new ForbiddenException("The caller lacks the outbox's role."));
     }
 }

@@ -15,6 +15,7 @@ import jakarta.servlet.DispatcherType;
 import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.quarkus.internal.DevLoginFilter;
+import org.eeoutbox.quarkus.internal.LoginRedirectFilter;
 import org.eeoutbox.quarkus.internal.MissingLoginFilter;
 
 /** Serves outbox-console, if the application has it. Undertow finds the servlet in the console's web fragment. */
@@ -42,6 +43,8 @@ public class ConsoleSteps {
             beans.produce(AdditionalBeanBuildItem.unremovableOf("org.eeoutbox.console.ConsoleServlet"));
             if (capabilities.isMissing(Capability.SECURITY)) {
                 filters.produce(filter(MissingLoginFilter.class));
+            } else {
+                filters.produce(filter(LoginRedirectFilter.class));
             }
         }
     }

@@ -8,7 +8,9 @@ import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
+import io.quarkus.resteasy.reactive.server.spi.UnwrappedExceptionBuildItem;
 import java.util.Set;
+import org.eeoutbox.OutboxRoleRequiredException;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.quarkus.internal.QuarkusCapture;
 import org.eeoutbox.spi.Tracing;
@@ -27,6 +29,12 @@ public class ConventionSteps {
     @BuildStep
     RunTimeConfigurationDefaultBuildItem kafkaLogin() {
         return new RunTimeConfigurationDefaultBuildItem(Setting.KAFKA_SHARED_LOGIN.key(), "true");
+    }
+
+    /** Unless the application maps the exception, Quarkus REST maps its cause to 401 or 403, as for {@code @RolesAllowed}. */
+    @BuildStep
+    UnwrappedExceptionBuildItem missingRole() {
+        return new UnwrappedExceptionBuildItem(OutboxRoleRequiredException.class);
     }
 
     /** Unlike MicroProfile Telemetry, Quarkus traces unless it is told not to. */
