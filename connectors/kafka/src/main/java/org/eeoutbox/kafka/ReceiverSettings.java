@@ -18,9 +18,13 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.KafkaHostVerification;
 import org.eeoutbox.internal.support.AttributeReader;
+import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.Nullable;
 
 /** The validated attributes of an incoming channel. Immutable; not a record, whose {@code toString} would show passwords. */
@@ -185,6 +189,9 @@ final class ReceiverSettings extends AttributeReader {
             // Partitions that stay keep their work. Clients with Kafka's default assignors can share the group.
             all.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         }
+        if (disablesHostVerification()) {
+            all.put(KafkaHostVerification.ATTRIBUTE, "");
+        }
         // Environment variables may not be listed, and the properties of plug-ins are not known.
         Set<String> names = new HashSet<>(ConsumerConfig.configNames());
         config.getPropertyNames().forEach(names::add);
@@ -197,6 +204,14 @@ final class ReceiverSettings extends AttributeReader {
         all.put("key.deserializer", ByteArrayDeserializer.class);
         all.put("value.deserializer", ByteArrayDeserializer.class);
         return all;
+    }
+
+    /** Reactive Messaging drops the empty value from a channel that has no consumer of the outbox. */
+    private boolean disablesHostVerification() {
+        Config application = ConfigProvider.getConfig(ApplicationLoader.of(ReceiverSettings.class));
+        return Stream.of(MessagingKeys.incoming(channel), MessagingKeys.connector(OutboxKafkaConnector.NAME))
+                .anyMatch(prefix ->
+                        KafkaHostVerification.isDisabledBy(application, prefix + KafkaHostVerification.ATTRIBUTE));
     }
 
     private Map<String, Object> parse(Map<String, Object> given) {

@@ -67,7 +67,8 @@ public record ChannelProperties(
      * Reads an attribute.
      *
      * @param attribute a bare name, such as {@code topic}
-     * @return the value without surrounding blanks, unless it is a password; empty if it is unset or blank
+     * @return the value without surrounding blanks, unless it is a password; empty if it is unset or blank, apart from
+     *     {@link KafkaHostVerification}
      */
     public Optional<String> value(String attribute) {
         return Optional.ofNullable(overrides.get(attribute))
@@ -161,6 +162,10 @@ public record ChannelProperties(
     }
 
     private Optional<String> configured(String owner, String attribute) {
+        if (KafkaHostVerification.isDisabledBy(config, owner + attribute)
+                && value(CONNECTOR).orElse("").contains("kafka")) {
+            return Optional.of("");
+        }
         return attribute.toLowerCase(Locale.ROOT).contains("password")
                 ? config.getOptionalValue(owner + attribute, String.class)
                 : new ConfigReader(config).text(owner + attribute);

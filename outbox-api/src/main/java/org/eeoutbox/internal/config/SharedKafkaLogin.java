@@ -68,6 +68,9 @@ public final class SharedKafkaLogin {
             return Map.of();
         }
         Map<String, String> login = securityKeys(channel.config(), PREFIX);
+        if (KafkaHostVerification.isDisabledBy(channel.config(), PREFIX + KafkaHostVerification.ATTRIBUTE)) {
+            login.put(KafkaHostVerification.ATTRIBUTE, "");
+        }
         if (login.containsKey(TLS_NAME)) {
             login.putIfAbsent("ssl.engine.factory.class", TLS_REGISTRY);
         }
@@ -88,7 +91,9 @@ public final class SharedKafkaLogin {
 
     /** A loopback channel inherits whatever its outgoing channel has or takes. */
     private static boolean hasOwnConnection(ChannelProperties channel, ConfigReader reader) {
-        return channel.inherited().keySet().stream()
+        return channel.inherited().entrySet().stream()
+                        .filter(attribute -> !attribute.getValue().isEmpty())
+                        .map(Map.Entry::getKey)
                         .anyMatch(name ->
                                 name.equals(SERVERS) || SECURITY.matcher(name).matches())
                 || channel.prefixes()
@@ -101,6 +106,7 @@ public final class SharedKafkaLogin {
         for (String key : new ConfigKeys(config).names()) {
             Matcher servers = SERVERS_OF_CLIENT.matcher(key);
             if (servers.matches()
+                    && !isStreamsDefault(key, reader)
                     && reader.text(key).isPresent()
                     && !reader.text(key).equals(reader.text(PREFIX + SERVERS))) {
                 String client = servers.group(1) + ".";
@@ -113,6 +119,11 @@ public final class SharedKafkaLogin {
             }
         }
         return false;
+    }
+
+    /** Quarkus lists this default, and replaces it with {@code kafka.bootstrap.servers} even if the application has written it. */
+    private static boolean isStreamsDefault(String key, ConfigReader reader) {
+        return key.startsWith("quarkus.") && reader.text(key).orElse("").equalsIgnoreCase("localhost:9092");
     }
 
     private static Map<String, String> securityKeys(Config config, String prefix) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SharedKafkaLoginTest {
 
     private static final String CHANNEL = "mp.messaging.outgoing.orders.";
+    private static final String ALGORITHM = "ssl.endpoint.identification.algorithm";
 
     private final Map<String, String> keys = new HashMap<>(Map.of(
             "outbox.kafka.shared-login", "true",
@@ -30,6 +31,8 @@ class SharedKafkaLoginTest {
     @ValueSource(
             strings = {
                 "kafka.acks=0",
+                "quarkus.kafka-streams.bootstrap-servers=localhost:9092",
+                "kafka.ssl.keystore.location= " + CHANNEL + "sasl.mechanism=",
                 "mp.messaging.incoming.news.bootstrap.servers=shared:9093",
                 "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.security.protocol=SSL",
                 "mp.messaging.incoming.news.bootstrap.servers=other:9092 mp.messaging.incoming.news.connector=outbox-kafka"
@@ -57,6 +60,7 @@ class SharedKafkaLoginTest {
                 "mp.messaging.connector.outbox-kafka.sasl.mechanism=PLAIN",
                 "mp.messaging.connector.smallrye-kafka.bootstrap.servers=other:9093",
                 "mp.messaging.incoming.news.bootstrap.servers=other:9093",
+                "mp.messaging.incoming.news.bootstrap.servers=localhost:9092",
                 "quarkus.kafka-streams.bootstrap-servers=other:9093"
             })
     void aChannelThatMayWorkWithoutThemStaysAsItIs(String settings) {
@@ -67,6 +71,32 @@ class SharedKafkaLoginTest {
     @ValueSource(strings = {"bootstrap.servers", "security.protocol"})
     void soDoesItsLoopbackChannel(String inherited) {
         assertThat(attributes("kafka.acks=0", Map.of(inherited, "own"))).containsOnlyKeys("connector", inherited);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka.", "mp.messaging.connector.outbox-kafka.", CHANNEL})
+    void anEmptyHostNameAlgorithmIsPassedOnBesideTheSharedLogin(String prefix) {
+        assertThat(attributes(prefix + ALGORITHM + "=", Map.of()))
+                .containsEntry(ALGORITHM, "")
+                .containsEntry("security.protocol", "SASL_SSL");
+    }
+
+    @Test
+    void anInheritedEmptyAlgorithmKeepsTheSharedLogin() {
+        assertThat(attributes("kafka.acks=0", Map.of(ALGORITHM, ""))).containsEntry("security.protocol", "SASL_SSL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CHANNEL + ALGORITHM + "=${UNSET}",
+                "kafka." + ALGORITHM + "=${UNSET:}",
+                "%dev." + CHANNEL + ALGORITHM + "=",
+                "kafka." + ALGORITHM + "= " + CHANNEL + "bootstrap.servers=other:9093",
+                CHANNEL + ALGORITHM + "= " + CHANNEL + "connector="
+            })
+    void hostNamesAreStillVerified(String settings) {
+        assertThat(attributes(settings, Map.of())).doesNotContainKey(ALGORITHM);
     }
 
     @Test
@@ -94,6 +124,7 @@ class SharedKafkaLoginTest {
             keys.put(pair[0], pair[1]);
         }
         return new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
                 .withSources(
                         new PropertiesConfigSource(keys, "test", 100),
                         new EnvConfigSource(Map.of("KAFKA_SASL_JAAS_CONFIG", "login"), 300))

@@ -15,6 +15,7 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
+import org.eeoutbox.internal.config.KafkaHostVerification;
 
 /** A configuration in which some channels have their effective attributes. Other keys are unchanged. Thread-safe. */
 public final class MessagingConfig implements Config {
@@ -86,9 +87,15 @@ public final class MessagingConfig implements Config {
 
     @Override
     public <T> Optional<T> getOptionalValue(String key, Class<T> type) {
-        return effective(key)
-                .flatMap(value -> base.getConverter(type).map(converter -> converter.convert(value)))
-                .or(() -> base.getOptionalValue(key, type));
+        return effective(key).flatMap(value -> convert(key, value, type)).or(() -> base.getOptionalValue(key, type));
+    }
+
+    private <T> Optional<T> convert(String key, String value, Class<T> type) {
+        if (value.isEmpty() && key.endsWith(KafkaHostVerification.ATTRIBUTE)) {
+            // A converter would drop the empty string, which Kafka needs here.
+            return Optional.of(value).filter(type::isInstance).map(type::cast);
+        }
+        return base.getConverter(type).map(converter -> converter.convert(value));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.eeoutbox.tests.production.app.Billing;
 import org.eeoutbox.tests.production.app.Orders;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,23 @@ class SecuredKafkaIT {
             assertThat(Shop.change(server.uri().resolve("second/"), 5)).isEqualTo(204);
             shop.awaitEffects();
             assertCleanLog(server.log());
+        }
+    }
+
+    /** The broker's certificate names only 127.0.0.1. Payara's configuration hides empty values. */
+    @Test
+    void anEmptyAlgorithmTurnsOffHostNameVerificationOnPayara() throws Exception {
+        String name = "payara_any_host";
+        Path home = directory.resolve(name);
+        Shop shop = Shop.create(postgres, name);
+        kafka.createWithAcls(name);
+        String settings = kafka.settings("SCRAM", name).replace("127.0.0.1", "localhost")
+                + "mp.messaging.outgoing.orders.ssl.endpoint.identification.algorithm=\n"
+                + "mp.messaging.outgoing.orders.ssl.keystore.location=\n";
+        try (PayaraMicro server = ShopWar.payara(home).start()) {
+            server.deploy(new ShopWar("shop", shop.jdbcUrl(), settings, List.of(Orders.class, Billing.class))
+                    .forPayara(home));
+            assertDelivers(server, shop);
         }
     }
 
