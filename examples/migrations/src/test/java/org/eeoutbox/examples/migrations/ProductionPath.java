@@ -24,6 +24,7 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.operations.Intent;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /** Follows docs/production.md and the hardening with roles from an empty server, with the pages' own SQL and commands. */
 record ProductionPath(DatabaseServer server) {
@@ -37,12 +38,40 @@ record ProductionPath(DatabaseServer server) {
 
     void verify() throws Exception {
         String migrate = commands(PAGE, "outboxctl schema migrate").get(0);
-        followWithOneUser(owner -> outboxctl(migrate));
-        followWithOneUser(
-                owner -> OutboxFlyway.migrateTables(owner, server.product().id(), 0));
-        follow(owner -> migrateFromTwoPods());
+        followWithOneUser(owner -> {
+            ownFlyway(owner).load().migrate();
+            outboxctl(migrate);
+            startWithBaseline(owner);
+        });
+        followWithOneUser(owner -> {
+            outboxctl(migrate);
+            assertThatThrownBy(ownFlyway(owner).load()::migrate).hasMessageContaining("Found non-empty schema(s)");
+            startWithBaseline(owner);
+        });
+        followWithOneUser(owner -> {
+            ownFlyway(owner).load().migrate();
+            OutboxFlyway.migrateTables(owner, server.product().id(), 0);
+        });
+        // The order of the Kubernetes sample: the init containers, and then the application.
+        follow(owner -> {
+            migrateFromTwoPods();
+            startWithBaseline(owner);
+        });
         follow(owner -> OutboxFlyway.migrate(owner, server.product().id(), 0));
         follow(Samples::liquibase);
+    }
+
+    private static FluentConfiguration ownFlyway(DataSource owner) {
+        return Flyway.configure().dataSource(owner).locations("classpath:shop");
+    }
+
+    /** Migrates as an application that has followed the advice, and checks that its first script has run. */
+    private static void startWithBaseline(DataSource owner) throws SQLException {
+        for (Path page : List.of(PAGE, Path.of("../../README.md"))) {
+            assertThat(page).content(UTF_8).contains(".baselineOnMigrate(true).baselineVersion(\"0\")");
+        }
+        ownFlyway(owner).baselineOnMigrate(true).baselineVersion("0").load().migrate();
+        execute(owner, "DELETE FROM customer;");
     }
 
     private void followWithOneUser(Migration migration) throws Exception {
