@@ -38,6 +38,8 @@
     <module>integration-tests/servers/quickstart-local</module>
     <module>integration-tests/servers/tenants</module>
     <module>integration-tests/servers/tomee</module>
+    <module>integration-tests/servers/untidy</module>
+    <module>integration-tests/servers/untidy-events</module>
     <module>integration-tests/servers/wildfly</module>
     <module>examples</module>
     <module>benchmarks/app</module>

@@ -1,0 +1,1 @@
+CREATE TABLE invoice (id text PRIMARY KEY, cents bigint NOT NULL, iban text NOT NULL);
