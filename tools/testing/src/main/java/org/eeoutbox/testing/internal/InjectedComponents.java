@@ -21,6 +21,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public final class InjectedComponents {
         deployment.beans().forEach(search::addProvidedTypes);
         deployment.beans().forEach(bean -> search.follow(bean, false));
         tests.forEach(test -> search.follow(test, true));
+        search.addSharedEvents();
         return new Deployment(
                 Stream.concat(deployment.classes().stream(), search.found.stream())
                         .distinct()
@@ -64,6 +67,45 @@ public final class InjectedComponents {
                 Stream.concat(deployment.beans().stream(), search.found.stream())
                         .toList(),
                 Set.copyOf(search.found));
+    }
+
+    /**
+     * The outbox finds a jar's event class through the bean that fires it. If that is a component which this test does not deploy,
+     * the event's consumers would fail the deployment for lack of a producer.
+     */
+    private void addSharedEvents() {
+        List<Class<?>> consumed = new ArrayList<>();
+        for (Class<?> bean : deployment.beans()) {
+            for (AnnotatedElement member : members(bean)) {
+                if (member instanceof Method method
+                        && Stream.of(method.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)) {
+                    Stream.of(method.getGenericParameterTypes())
+                            .flatMap(InjectedComponents::classesIn)
+                            .forEach(consumed::add);
+                }
+            }
+        }
+        deployment.classes().stream()
+                .filter(type -> isComponent(type) && !provided.contains(type))
+                .flatMap(component -> members(component).stream())
+                .filter(member -> member.isAnnotationPresent(Inject.class))
+                .flatMap(member -> member instanceof Field field
+                        ? Stream.of(field.getGenericType())
+                        : Stream.of(((Executable) member).getGenericParameterTypes()))
+                .flatMap(InjectedComponents::classesIn)
+                .filter(type -> type.isAnnotationPresent(Outboxed.class)
+                        && consumed.stream().anyMatch(type::isAssignableFrom))
+                .filter(event -> !provided.contains(event) && !excluded.contains(event))
+                .distinct()
+                .forEach(found::add);
+    }
+
+    /** The class itself, or the type arguments of a wrapper such as {@code Event} or {@code List}. */
+    private static Stream<Class<?>> classesIn(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return Stream.of(generic.getActualTypeArguments()).flatMap(InjectedComponents::classesIn);
+        }
+        return type instanceof Class<?> plain ? Stream.of(plain) : Stream.empty();
     }
 
     private void addProvidedTypes(Class<?> bean) {
