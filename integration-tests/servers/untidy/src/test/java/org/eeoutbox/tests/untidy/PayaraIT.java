@@ -43,7 +43,11 @@ class PayaraIT {
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(send("GET", order).body()).isEqualTo("1250 from DE02"));
             assertThat(Files.readAllLines(server.log()))
-                    .noneMatch(line -> line.matches(".*(WARNING|SEVERE).*org[.]eeoutbox.*"));
+                    .filteredOn(line -> line.matches(".*(WARNING|SEVERE).*org[.]eeoutbox.*"))
+                    .as("the outbox warns only of the class that no consumer could read")
+                    .singleElement()
+                    .asString()
+                    .contains("OUTBOX-108", "ParcelShipped");
         }
     }
 
