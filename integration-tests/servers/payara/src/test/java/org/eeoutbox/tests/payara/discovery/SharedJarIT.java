@@ -43,10 +43,13 @@ class SharedJarIT {
                         .environment("OUTBOX_RELAY_MAX_HOLD", "10s")
                         .environment("OUTBOX_URL", "jdbc:postgresql:shop")
                         .environment("OUTBOX_RELAY_SERVICE_PORT", "8080")
+                        // Payara gives the last context root to the first application.
                         .deploy(export(service, folder.resolve("service.war")), "/")
-                        .deploy(export(war().classes(Routes.class).build(), folder.resolve("own.war")), "/own")
+                        .deploy(export(war().classes(Routes.class).build(), folder.resolve("own.war")), "/")
                         .start()) {
             awaitLog(server, ") ready in ");
+            // The server's folder is deleted with it.
+            System.out.println(Files.readString(server.log()));
 
             try (InputStream refusals = server.uri().resolve("/fire").toURL().openStream()) {
                 assertThat(new String(refusals.readAllBytes(), UTF_8))
