@@ -28,7 +28,7 @@ class BrokerGuidesTest {
     static final Guide SECURITY = new Guide("brokers/kafka-security.md");
 
     @RegisterExtension
-    static final Guide JMS = new Guide("brokers/jms.md");
+    static final Guide JMS = new Guide("brokers/jms.md").notRun("--addlibs", "PayaraMicroRecipeIT runs it.");
 
     @RegisterExtension
     static final Guide RABBIT = new Guide("brokers/rabbitmq.md");
@@ -111,9 +111,10 @@ class BrokerGuidesTest {
 
     @Test
     void jms() throws Exception {
-        assertPublishes(JMS.properties("outgoing.orders.connector") + JMS.properties("message-type"));
+        assertPublishes(JMS.properties("outgoing.orders.destination=jms") + JMS.properties("message-type"));
+        assertPublishes(JMS.properties("outgoing.orders.provider-url"));
         assertConsumes(JMS.properties("incoming.orders.destination=jms") + CONCURRENT);
-        assertConsumes(JMS.properties("provider-url") + JMS.properties("VirtualTopic"));
+        assertConsumes(JMS.properties("incoming.orders.provider-url") + JMS.properties("VirtualTopic"));
     }
 
     @Test
@@ -128,10 +129,13 @@ class BrokerGuidesTest {
     void nettysBomIsImportedAsInTheTestsWithArtemis() {
         String pom = Guide.read("pom.xml");
         String version = pom.split("</?netty.version>", -1)[1];
+        String bom = JMS.block("xml", "\n</dependencyManagement>");
 
+        assertThat(JMS.block("xml", "artemis-jakarta-client"))
+                .containsIgnoringWhitespaces(bom)
+                .contains(pom.split("</?artemis.version>", -1)[1]);
         assertThat(pom.replace("${netty.version}", version).replaceAll("<!--.*-->", ""))
-                .containsIgnoringWhitespaces(
-                        JMS.block("xml", "netty-bom").replaceAll("</?(dependencyManagement|dependencies)>", ""));
+                .containsIgnoringWhitespaces(bom.replaceAll("</?(dependencyManagement|dependencies)>", ""));
     }
 
     @Test
