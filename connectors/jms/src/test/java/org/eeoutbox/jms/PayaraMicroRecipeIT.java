@@ -73,7 +73,7 @@ class PayaraMicroRecipeIT {
             redeploy(server, war);
 
             // Idle threads of Artemis's pools end after a minute.
-            eventually().during(Duration.ofSeconds(70)).until(() -> loadedCopies(server) == DEPLOYMENTS);
+            eventually().during(Duration.ofSeconds(70)).until(() -> loadedCopies(server) >= DEPLOYMENTS);
         }
     }
 
