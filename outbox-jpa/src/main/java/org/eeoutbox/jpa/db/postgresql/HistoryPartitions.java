@@ -186,7 +186,23 @@ final class HistoryPartitions implements RetentionDialect.HistoryTables {
         sql.execute("CREATE TABLE " + range.name() + " (LIKE outbox_published INCLUDING ALL)");
         // As the default one has it, for the case that its rows are deleted one by one.
         sql.execute("ALTER TABLE " + range.name() + " REPLICA IDENTITY FULL");
+        grantToReadersOfHistory(sql, range.name());
         giveToOwnerOfHistory(sql, range.name());
+    }
+
+    /**
+     * A partition inherits no privileges, and pg_dump reads it by its own name. It inherits no row security either, so roles
+     * that the history's policies restrict get no grant.
+     */
+    private static void grantToReadersOfHistory(Sql sql, String table) throws SQLException {
+        List<String> readers = sql.strings("SELECT DISTINCT COALESCE(quote_ident(r.rolname), 'PUBLIC')"
+                + " FROM pg_class c CROSS JOIN aclexplode(c.relacl) a LEFT JOIN pg_roles r ON r.oid = a.grantee"
+                + " WHERE c.oid = to_regclass('outbox_published') AND a.privilege_type = 'SELECT'"
+                + " AND (a.grantee = 0 OR r.oid IS NOT NULL) AND (NOT c.relrowsecurity OR r.rolbypassrls)");
+        if (!readers.isEmpty()) {
+            Sql.verbatim(sql.connection())
+                    .execute(sql.translation().apply("GRANT SELECT ON " + table) + " TO " + String.join(", ", readers));
+        }
     }
 
     /** Other applications' relays must be able to index and drop it too. It stays the user's if only that may create tables. */

@@ -91,6 +91,44 @@ class PostgreSqlPartitionsIT {
                 .containsOnly(creator);
     }
 
+    /** pg_dump locks and reads each partition by its own name. */
+    @Test
+    void whoeverMayReadTheHistoryMayReadItsNewPartitions() throws SQLException {
+        execute(
+                SERVER.superuser(),
+                "CREATE ROLE \"Nightly outbox_event?\"; CREATE ROLE ids_only",
+                "GRANT SELECT ON ALL TABLES IN SCHEMA public TO \"Nightly outbox_event?\"",
+                "GRANT SELECT (id), DELETE ON outbox_published TO ids_only");
+
+        rotate(MORNING, DAY);
+
+        assertThat(readableBy("Nightly outbox_event?")).hasSize(4).isEqualTo(partitions());
+        assertThat(readableBy("ids_only")).isEmpty();
+    }
+
+    @Test
+    void aGrantToEveryoneReachesNewPartitions() throws SQLException {
+        execute(SERVER.superuser(), "GRANT SELECT ON outbox_published TO PUBLIC");
+
+        rotate(MORNING, DAY);
+
+        assertThat(readableBy("public")).hasSize(4);
+    }
+
+    @Test
+    void partitionsAreNoWayAroundRowSecurity() throws SQLException {
+        execute(
+                SERVER.superuser(),
+                "CREATE ROLE restricted; CREATE ROLE exempt BYPASSRLS",
+                "GRANT SELECT ON outbox_published TO restricted, exempt, PUBLIC",
+                "ALTER TABLE outbox_published ENABLE ROW LEVEL SECURITY");
+
+        rotate(MORNING, DAY);
+
+        assertThat(readableBy("exempt")).hasSize(4);
+        assertThat(readableBy("restricted")).isEmpty();
+    }
+
     @Test
     void aLargeDefaultPartitionPausesSettlementsOnceAndKeepsItsRows() throws Exception {
         fillDefault();
@@ -160,6 +198,13 @@ class PostgreSqlPartitionsIT {
                         .replace("'text/plain', NULL", "'text/plain', repeat('x', 500)"));
         assertThat(strings(relay, "SELECT pg_relation_size('outbox_published_default') >> 20"))
                 .containsExactly("257");
+    }
+
+    private List<String> readableBy(String role) {
+        return strings(
+                SERVER.superuser(),
+                "SELECT relname FROM pg_class WHERE relkind = 'r' AND relname ~ '_p[0-9]' AND has_table_privilege('"
+                        + role + "', oid, 'SELECT') ORDER BY 1");
     }
 
     private List<String> partitions() {
