@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
@@ -99,6 +100,8 @@ public final class Outboxctl {
             System.exit(CommandLine.ExitCode.USAGE);
         }
         Drivers.disableLogging();
+        // pgJDBC sends the JVM's zone, and PostgreSQL refuses one that it does not know. No command uses local time.
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
         int exitCode;
         try {
             exitCode = commandLine(System.getenv()).setOut(out).setErr(err).execute(args);

@@ -40,6 +40,17 @@ class DoctorPostgreSqlIT extends DoctorContract {
     }
 
     @Test
+    void connectsFromAZoneThatPostgreSqlDoesNotKnow() {
+        ProcessBuilder process = OutboxctlIT.process(server.jdbcUrl(), new String[] {"find", "--prefix", "shop_"});
+        process.command().add(1, "-Duser.timezone=IST");
+        process.environment().put("OUTBOX_PASSWORD", server.password());
+
+        OutboxctlIT.Answer answer = OutboxctlIT.answer(process, "");
+
+        assertThat(answer.exitCode()).as(answer.err()).isZero();
+    }
+
+    @Test
     void findsMissingPrivileges() throws SQLException {
         sql.execute(run("schema print --roles").out());
         sql.execute("CREATE USER olga IN ROLE outbox_operator; CREATE USER app IN ROLE outbox_application");
