@@ -14,13 +14,12 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.smallrye</automatic.module.name>
-    <!-- The versions that SmallRye Reactive Messaging ${smallrye-messaging.version} was released with; change them together. -->
+    <!-- The versions that SmallRye Reactive Messaging ${smallrye-messaging.version} was released with, or their patches; change them together. -->
     <smallrye-common.version>2.16.0</smallrye-common.version>
     <smallrye-vertx-bindings.version>3.19.1</smallrye-vertx-bindings.version>
     <mutiny.version>3.1.0</mutiny.version>
     <mutiny-zero.version>1.1.0</mutiny-zero.version>
-    <smallrye-converters.version>3.0.0</smallrye-converters.version>
-    <jboss-logging.version>3.6.1.Final</jboss-logging.version>
+    <smallrye-converters.version>3.0.3</smallrye-converters.version>
     <reactive-streams-operators.version>3.0.1</reactive-streams-operators.version>
   </properties>
 
@@ -90,12 +89,22 @@
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>at.yawk.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
       <!-- Kafka's client brings 1.1.10.7, which has a reported out-of-bounds write. -->
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- Kafka's client brings 1.11.2, which has CVE-2026-106451. -->
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

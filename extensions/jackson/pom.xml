@@ -44,7 +44,7 @@
     <dependency>
       <groupId>org.eclipse</groupId>
       <artifactId>yasson</artifactId>
-      <version>3.0.4</version>
+      <version>${yasson.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,8 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.console</automatic.module.name>
-    <!-- What Selenium needs; the console itself does not use it. -->
-    <opentelemetry.version>1.68.0</opentelemetry.version>
     <it.smoke>PrivilegeNoticeIT</it.smoke>
     <unit.smoke>smoke</unit.smoke>
   </properties>

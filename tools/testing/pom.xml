@@ -30,7 +30,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>${jboss-logging.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -174,7 +174,7 @@
     <dependency>
       <groupId>org.eclipse</groupId>
       <artifactId>yasson</artifactId>
-      <version>3.0.4</version>
+      <version>${yasson.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
