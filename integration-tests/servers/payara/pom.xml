@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.payara</automatic.module.name>
     <arquillian-payara.version>3.1</arquillian-payara.version>
+    <opentelemetry.version>${opentelemetry.oldest.version}</opentelemetry.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <it.default>DeliveryIT</it.default>

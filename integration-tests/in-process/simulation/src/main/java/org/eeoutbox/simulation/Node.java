@@ -69,7 +69,7 @@ final class Node {
                 .start();
         running = node;
         if (!world.settings().local()) {
-            node.delivery().orElseThrow().subscribe(Settings.CHANNEL, broker.join(name));
+            node.delivery().orElseThrow().subscribe(Settings.CHANNEL, broker.join(name), message -> null);
         }
         node.startConsumers();
         newThread(this::pollWhenAsked).start();

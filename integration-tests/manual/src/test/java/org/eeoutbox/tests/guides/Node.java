@@ -72,7 +72,7 @@ final class Node {
     void receive(String channel, KafkaRecord... records) {
         SubmissionPublisher<Message<?>> connector = connectors.computeIfAbsent(channel, name -> {
             SubmissionPublisher<Message<?>> created = new SubmissionPublisher<>();
-            node.delivery().orElseThrow().subscribe(name, FlowAdapters.toPublisher(created));
+            node.delivery().orElseThrow().subscribe(name, FlowAdapters.toPublisher(created), message -> null);
             // The engine subscribes on a thread of its own, and would miss what is submitted earlier.
             Application.waiting().until(created::hasSubscribers);
             return created;
