@@ -169,7 +169,7 @@ final class IgnoredAnnotations {
                 Stream.of("nulls", "contentNulls")
                         .anyMatch(name -> attribute(annotation, name).toString().matches("SKIP|AS_EMPTY"));
             case "JsonTypeInfo" -> !attribute(annotation, "use").toString().equals("NONE");
-            case "JsonMerge" -> !attribute(annotation, "value").toString().equals("FALSE");
+            case "JsonMerge" -> !attribute(annotation, "value").toString().equalsIgnoreCase("false");
             case "JsonIdentityInfo" -> true;
             default -> false;
         };

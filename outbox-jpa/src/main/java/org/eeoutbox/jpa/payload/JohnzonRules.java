@@ -23,7 +23,7 @@ import org.eeoutbox.spi.EventClasses;
  */
 final class JohnzonRules {
 
-    static final String ADD_YASSON = "Add the dependency org.eclipse:yasson:3.0.5 to the application.";
+    static final String ADD_YASSON = "Add the dependency org.eclipse:yasson:3.0.4 to the application.";
 
     private JohnzonRules() {}
 
