@@ -10,7 +10,7 @@
 
   <artifactId>outbox-example-recipes</artifactId>
   <name>EE Outbox example: recipes</name>
-  <description>The code of docs/recipes.md.</description>
+  <description>The code of docs/topics/recipes.md.</description>
 
   <properties>
     <automatic.module.name>org.eeoutbox.examples.recipes</automatic.module.name>

@@ -44,7 +44,7 @@
       <version>${apicurio.version}</version>
     </dependency>
     <dependency>
-      <!-- As in docs/formats.md: Apicurio's HTTP client needs this, and outbox-starter-payara excludes it. -->
+      <!-- As in docs/topics/formats.md: Apicurio's HTTP client needs this, and outbox-starter-payara excludes it. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
       <version>${netty.version}</version>

@@ -158,7 +158,7 @@
       <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-kafka</artifactId>
     </dependency>
-    <!-- For AmqpIT: the connector as docs/brokers/amqp.md declares it, and the broker, whose Netty must stay out of the WARs. -->
+    <!-- For AmqpIT: the connector as docs/topics/brokers/amqp.md declares it, and the broker, whose Netty must stay out of the WARs. -->
     <dependency>
       <groupId>io.smallrye.reactive</groupId>
       <artifactId>smallrye-reactive-messaging-amqp</artifactId>

@@ -23,7 +23,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.Test;
 
-/** Deploys the samples of docs/scheduling.md, with no setting for their channel. */
+/** Deploys the samples of docs/topics/scheduling.md, with no setting for their channel. */
 @OutboxTest(beans = {PaymentOverdue.class, Payments.class, Deadlines.class})
 class SchedulingGuideTest {
 
@@ -110,7 +110,7 @@ class SchedulingGuideTest {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../docs/scheduling.md")))
+                .matcher(Files.readString(Path.of("../../docs/topics/scheduling.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What docs/servers.md tells users to write; the variables come from bootstrap.properties. -->
+<!-- What docs/topics/servers.md tells users to write; the variables come from bootstrap.properties. -->
 <server>
   <featureManager>
     <!-- Only for an application that uses OutboxOperations. -->

@@ -1,4 +1,4 @@
-<!-- What docs/servers.md adds to the quickstart's WAR on TomEE. -->
+<!-- What docs/topics/servers.md adds to the quickstart's WAR on TomEE. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

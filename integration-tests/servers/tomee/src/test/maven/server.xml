@@ -1,4 +1,4 @@
-<!-- The server's class path. docs/servers.md names these versions too. -->
+<!-- The server's class path. docs/topics/servers.md names these versions too. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

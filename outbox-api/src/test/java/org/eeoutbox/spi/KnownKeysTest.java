@@ -141,7 +141,7 @@ class KnownKeysTest {
     @Test
     void everyDocumentedKeyIsKnown() throws IOException {
         Map<String, String> documented = Pattern.compile("^\\| `(outbox\\.[a-z.-]+)`", Pattern.MULTILINE)
-                .matcher(Files.readString(Path.of("../docs/configuration.md")))
+                .matcher(Files.readString(Path.of("../docs/reference/configuration.md")))
                 .results()
                 .map((MatchResult row) -> row.group(1))
                 .collect(Collectors.toMap(Function.identity(), key -> "1"));

@@ -25,7 +25,7 @@ class RelayLogTest {
     @Test
     void theDocumentationHasEveryMessage() throws IOException {
         Matcher row = Pattern.compile("\\| (OUTBOX-2\\d\\d) \\|")
-                .matcher(Files.readString(Path.of("../docs/operations/log-ids.md")));
+                .matcher(Files.readString(Path.of("../docs/reference/log-ids.md")));
         Set<String> documented = new TreeSet<>();
         while (row.find()) {
             documented.add(row.group(1));

@@ -20,7 +20,7 @@ class ArchitectureTest {
 
     private static final String ROOT = "org.eeoutbox.jpa";
 
-    /** A package may use only those before it. docs/architecture.md describes them in the same order. */
+    /** A package may use only those before it. contributing/architecture.md describes them in the same order. */
     private static final List<String> ORDER = List.of(
             "",
             ".jdbc",

@@ -11,7 +11,7 @@ import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
 
 /**
- * A database that is set up as docs/production.md says: the tables' owner is no superuser, everybody else has only the
+ * A database that is set up as docs/guide/08-production.md says: the tables' owner is no superuser, everybody else has only the
  * roles of roles.sql, and connections have a read timeout. Data sources are unpooled by default.
  */
 public interface DatabaseServer extends AutoCloseable {

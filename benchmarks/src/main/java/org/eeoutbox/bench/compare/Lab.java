@@ -41,7 +41,7 @@ final class Lab implements AutoCloseable {
     /** These read the whole log of their server, and would read what the others write if it were theirs too. */
     private static final Set<String> LOG_READERS = Set.of("outbox-cdc", "debezium", "debezium-large");
 
-    /** As docs/benchmarks.md recommends it for large backlogs. */
+    /** As benchmarks/results.md recommends it for large backlogs. */
     private static final Map<String, String> THROUGHPUT =
             Map.of("outbox.retention", "PT0S", "outbox.relay.batch-size", "2000");
 

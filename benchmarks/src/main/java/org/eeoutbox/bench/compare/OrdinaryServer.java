@@ -13,7 +13,7 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.WildFly;
 import org.jspecify.annotations.NullMarked;
 
-/** Starts a server with the C1 compiler only, whose pools validate each connection as docs/servers.md advises. */
+/** Starts a server with the C1 compiler only, whose pools validate each connection as docs/topics/servers.md advises. */
 @NullMarked
 final class OrdinaryServer {
     private OrdinaryServer() {}

@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts the figures of a recorded run into docs/benchmarks.md, each part between its markers. */
+/** Puts the figures of a recorded run into benchmarks/results.md, each part between its markers. */
 final class Page {
 
     private static final Pattern PART =
@@ -21,7 +21,7 @@ final class Page {
         Path page = Path.of(arguments[1]);
         Report report = Report.read(Path.of(arguments[0]));
         Files.writeString(page, render(Files.readString(page), report));
-        Files.writeString(page.resolveSibling("benchmarks.svg"), Chart.svg(report));
+        Files.writeString(page.resolveSibling("results.svg"), Chart.svg(report));
     }
 
     static String render(String page, Report report) {

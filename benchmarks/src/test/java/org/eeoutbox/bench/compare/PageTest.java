@@ -11,18 +11,18 @@ class PageTest {
 
     @Test
     void thePageIsWhatTheRecordSays() throws Exception {
-        String page = Files.readString(Path.of("../docs/benchmarks.md"));
+        String page = Files.readString(Path.of("results.md"));
 
         assertThat(Page.render(page, Report.read(Path.of("recorded.json"))))
-                .as("docs/benchmarks.md; 'bin/bench page' renders it")
+                .as("benchmarks/results.md; 'bin/bench page' renders it")
                 .isEqualTo(page);
     }
 
     @Test
     void theChartMatchesTheRecord() throws Exception {
         assertThat(Chart.svg(Report.read(Path.of("recorded.json"))))
-                .as("docs/benchmarks.svg; 'bin/bench page' renders it")
-                .isEqualTo(Files.readString(Path.of("../docs/benchmarks.svg")));
+                .as("benchmarks/results.svg; 'bin/bench page' renders it")
+                .isEqualTo(Files.readString(Path.of("results.svg")));
     }
 
     @Test

@@ -153,7 +153,7 @@ class PayaraMicroRecipeIT {
     }
 
     private static String block(String language) throws IOException {
-        String page = Files.readString(Path.of("../../docs/brokers/jms.md"));
+        String page = Files.readString(Path.of("../../docs/topics/brokers/jms.md"));
         return find("(?s)\n## Payara Micro\n.*?```" + language + "\n(.*?)```", page);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files that docs/servers.md lists for the version of SmallRye Config that it recommends. */
+/** The files that docs/topics/servers.md lists for the version of SmallRye Config that it recommends. */
 class SmallRyeFilesTest {
 
     @Test

@@ -87,7 +87,7 @@ public enum ConsumerLog implements LogMessage {
     FOREIGN_PAUSE(
             372,
             Level.WARNING,
-            "The consumer '%s' of channel '%s' is paused, but this deployment does not have it, and that pause does not stop these consumers: %s. If one of them has replaced it, pause that one. If no other deployment has it, end its pause with 'outboxctl resume %2$s --consumer %1$s'. Events that were parked for it stay under its name, and no other consumer gets them (docs/contracts.md)."),
+            "The consumer '%s' of channel '%s' is paused, but this deployment does not have it, and that pause does not stop these consumers: %s. If one of them has replaced it, pause that one. If no other deployment has it, end its pause with 'outboxctl resume %2$s --consumer %1$s'. Events that were parked for it stay under its name, and no other consumer gets them (docs/topics/contracts.md)."),
     DIVERTED(
             373,
             Level.WARNING,

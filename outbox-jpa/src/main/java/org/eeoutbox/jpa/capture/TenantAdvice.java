@@ -51,7 +51,7 @@ public class TenantAdvice {
                             + " has no bean of type " + Tenants.class.getName() + ". The inbox opens the persistence"
                             + " context before the @Idempotent consumers " + consumers + " are called, so a tenant that"
                             + " they set comes too late: they write to the resolver's default tenant, or fail if it has"
-                            + " none. Add that bean; see docs/tenants.md.");
+                            + " none. Add that bean; see docs/topics/tenants.md.");
         }
     }
 

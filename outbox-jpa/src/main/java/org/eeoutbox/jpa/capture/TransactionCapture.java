@@ -22,7 +22,7 @@ import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 
 /**
- * The events of one transaction, and the two steps that write them when it commits (docs/internals.md, "When things
+ * The events of one transaction, and the two steps that write them when it commits (contributing/internals.md, "When things
  * run at commit"):
  *
  * <ol>

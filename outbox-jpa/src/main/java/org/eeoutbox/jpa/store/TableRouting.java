@@ -57,7 +57,7 @@ record TableRouting(String home, SqlContext relay, SqlContext capture, SqlContex
                     System.Logger.Level.WARNING,
                     "OUTBOX-131 Some of the schemas " + others.keySet() + " have outbox tables that no relay serves."
                             + " New events are stored in '" + home + "'; rows in those tables are neither published nor"
-                            + " removed. See \"Schema per tenant\" in docs/databases.md.");
+                            + " removed. See \"Schema per tenant\" in docs/topics/databases.md.");
         }
         return new TableRouting(
                 home, relay, relay, configured, qualified == null || relay.equals(configured) ? names : qualified);

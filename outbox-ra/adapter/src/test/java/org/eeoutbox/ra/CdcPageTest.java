@@ -16,7 +16,7 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The samples of docs/cdc.md. */
+/** The samples of docs/topics/cdc.md. */
 class CdcPageTest {
 
     @Test
@@ -60,7 +60,7 @@ class CdcPageTest {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?ms)^ *```" + language + "\n(.*?)^ *```")
-                .matcher(Files.readString(Path.of("../../docs/cdc.md")))
+                .matcher(Files.readString(Path.of("../../docs/topics/cdc.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum Manual {
     CONSOLE("operations/console.md"),
-    SECURITY("security.md");
+    SECURITY("topics/security.md");
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^```\\w*\n(.*?)^```");
 

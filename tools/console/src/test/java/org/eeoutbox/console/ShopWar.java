@@ -170,7 +170,7 @@ final class ShopWar {
         return withRealmLogin(war);
     }
 
-    /** Has the consumer of docs/security.md and one without a role, which both call a protected EJB. Has no login yet. */
+    /** Has the consumer of docs/topics/security.md and one without a role, which both call a protected EJB. Has no login yet. */
     static War withRoles(Path directory) throws IOException {
         War war = base(directory.resolve("roles.war"), "(?!)", "")
                 .withLibrariesOf(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds docs/configuration.md against the table of settings, and against the code that reads the settings of capture, relay and consumers. */
+/** Holds docs/reference/configuration.md against the table of settings, and against the code that reads the settings of capture, relay and consumers. */
 class ConfigurationPageTest {
 
     private static final Path DOCS = Path.of("../../docs");
@@ -66,7 +66,7 @@ class ConfigurationPageTest {
     }
 
     static Stream<Row> rows() throws IOException {
-        return ROW.matcher(Files.readString(DOCS.resolve("configuration.md")))
+        return ROW.matcher(Files.readString(DOCS.resolve("reference/configuration.md")))
                 .results()
                 .map(row -> new Row(row.group(1), row.group(2), row.group(3)));
     }
@@ -84,7 +84,7 @@ class ConfigurationPageTest {
     @Test
     void theManualHasExactlyTheKeysOfTheTable() throws IOException {
         Stream<String> ofAdapter = Pattern.compile("(?m)(?<=^\\| `|`, `)outbox\\.cdc\\.[a-z-]+")
-                .matcher(Files.readString(DOCS.resolve("cdc.md")))
+                .matcher(Files.readString(DOCS.resolve("topics/cdc.md")))
                 .results()
                 .map(MatchResult::group);
 
@@ -96,7 +96,7 @@ class ConfigurationPageTest {
     @Test
     void theManualListsExactlyTheGeneralKeys() throws IOException {
         Stream<String> listed = Pattern.compile("(?m)^- .*")
-                .matcher(Files.readString(DOCS.resolve("configuration.md")))
+                .matcher(Files.readString(DOCS.resolve("reference/configuration.md")))
                 .results()
                 .flatMap(item -> Pattern.compile("outbox\\.consumer\\.[a-z.-]+")
                         .matcher(item.group())

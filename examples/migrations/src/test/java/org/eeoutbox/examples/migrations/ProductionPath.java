@@ -26,10 +26,10 @@ import org.eeoutbox.operations.Intent;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 
-/** Follows docs/production.md and the hardening with roles from an empty server, with the pages' own SQL and commands. */
+/** Follows docs/guide/08-production.md and the hardening with roles from an empty server, with the pages' own SQL and commands. */
 record ProductionPath(DatabaseServer server) {
 
-    private static final Path PAGE = Path.of("../../docs/production.md");
+    private static final Path PAGE = Path.of("../../docs/guide/08-production.md");
     private static final Path ROLES = Path.of("../../docs/operations/tables.md");
 
     private interface Migration {

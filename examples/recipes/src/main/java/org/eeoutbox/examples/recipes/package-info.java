@@ -1,4 +1,4 @@
-/** The code of docs/recipes.md. */
+/** The code of docs/topics/recipes.md. */
 @NullMarked
 package org.eeoutbox.examples.recipes;
 

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The manual's recipes and this module's README show the code that is tested here. */
 class RecipePagesTest {
 
-    private static final Path MANUAL = Path.of("../../docs/recipes.md");
+    private static final Path MANUAL = Path.of("../../docs/topics/recipes.md");
     private static final Path README = Path.of("README.md");
     private static final Path SOURCES = Path.of("src/main/java/org/eeoutbox/examples/recipes");
     private static final Path CONFIG = Path.of("src/main/resources/META-INF/microprofile-config.properties");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ../../docs/recipes.md | PaymentWebhook PaymentReceived Receipts ReportDue DailyReport DeadLetters InvalidRecords FileArchive
+            ../../docs/topics/recipes.md | PaymentWebhook PaymentReceived Receipts ReportDue DailyReport DeadLetters InvalidRecords FileArchive
             README.md             | Refunds
             """)
     void aPageShowsItsClassesWithTheirImports(Path page, String classes) throws IOException {

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Runs "Publish to another broker" of recipes.md against a stand-in, which prints what it receives and can lose its acks. */
+/** Runs "Publish to another broker" of topics/recipes.md against a stand-in, which prints what it receives and can lose its acks. */
 @NullMarked
 class AnotherBrokerRecipeTest {
     private static final String STAND_IN = """
@@ -28,7 +28,7 @@ class AnotherBrokerRecipeTest {
 
     private static Project shop() throws IOException {
         return new Project()
-                .java(Guide.quote("recipes.md", "java", "class Forwarder"))
+                .java(Guide.quote("topics/recipes.md", "java", "class Forwarder"))
                 .java(STAND_IN);
     }
 
@@ -68,7 +68,7 @@ class AnotherBrokerRecipeTest {
 
     @Test
     void aSensitiveEventReachesTheBrokerInPlainText() throws Exception {
-        try (Application shop = shop().java(Guide.quote("security.md", "java", "record PaymentTaken"))
+        try (Application shop = shop().java(Guide.quote("topics/security.md", "java", "record PaymentTaken"))
                 .properties("outbox.payload.keys=2026a:" + Tutorial.KEY)
                 .deploy()) {
             shop.fire(shop.create("PaymentTaken", ORDER, "DE02"));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class BatchesGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("batches.md");
+    static final Guide PAGE = new Guide("topics/batches.md");
 
     /** An invoice notes its transaction, and one of 13 fails. */
     private static Project shop() throws IOException {

@@ -18,23 +18,23 @@ class BrokerGuidesTest {
     private static final String SERVER = "A server's own setting.";
 
     @RegisterExtension
-    static final Guide KAFKA = new Guide("brokers/kafka.md")
+    static final Guide KAFKA = new Guide("topics/brokers/kafka.md")
             .notRun("<logging ", "KafkaLogIT starts Open Liberty with it.")
             .notRun("kafka.level", SERVER)
             .notRun("/subsystem=logging", SERVER)
             .notRun("kafka-clients-3.9.2", "WildFlyKafkaClientIT runs it.");
 
     @RegisterExtension
-    static final Guide SECURITY = new Guide("brokers/kafka-security.md");
+    static final Guide SECURITY = new Guide("topics/brokers/kafka-security.md");
 
     @RegisterExtension
-    static final Guide JMS = new Guide("brokers/jms.md").notRun("--addlibs", "PayaraMicroRecipeIT runs it.");
+    static final Guide JMS = new Guide("topics/brokers/jms.md").notRun("--addlibs", "PayaraMicroRecipeIT runs it.");
 
     @RegisterExtension
-    static final Guide RABBIT = new Guide("brokers/rabbitmq.md");
+    static final Guide RABBIT = new Guide("topics/brokers/rabbitmq.md");
 
     @RegisterExtension
-    static final Guide AMQP = new Guide("brokers/amqp.md");
+    static final Guide AMQP = new Guide("topics/brokers/amqp.md");
 
     @Test
     void kafka() throws Exception {

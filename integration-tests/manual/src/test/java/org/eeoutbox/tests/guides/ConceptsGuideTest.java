@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ConceptsGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("concepts.md");
+    static final Guide PAGE = new Guide("guide/02-concepts.md");
 
     private static Project shop() throws IOException {
         return new Project()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class ConsumingGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("consuming.md");
+    static final Guide PAGE = new Guide("topics/consumers.md");
 
     private static Project shop() throws IOException {
         return new Project().java(Tutorial.BILLING, PAGE.java("@Idempotent"));
@@ -21,7 +21,7 @@ class ConsumingGuideTest {
 
     @Test
     void eachConsumerGetsTheEventsOfItsParameter() throws Exception {
-        Project project = shop().java(Guide.quote("publishing.md", "java", "class Checkout"))
+        Project project = shop().java(Guide.quote("topics/events.md", "java", "class Checkout"))
                 .java("@ApplicationScoped public class Audit { %s }", PAGE.java("String json"));
         try (Application shop = project.deploy()) {
             shop.call("Orders", "place", TEN);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ContractsGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("contracts.md");
+    static final Guide PAGE = new Guide("topics/contracts.md");
 
     private static final Path RECORDED = Guide.CHECKOUT.resolve("examples/quickstart/outbox-contract.json");
     private static final Path RELEASED = Guide.CHECKOUT.resolve("compatibility/data/b5f81a92/quickstart-contract.json");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DebeziumGuideTest {
 
     @RegisterExtension
-    static final Guide PAGE = new Guide("debezium.md").notRun("OUTBOX-130", "Needs PostgreSQL.");
+    static final Guide PAGE = new Guide("topics/debezium.md").notRun("OUTBOX-130", "Needs PostgreSQL.");
 
     @Test
     void theApplicationTheConnectorAndTheSqlNameTheSameSlotAndPublication() throws IOException {

@@ -20,14 +20,14 @@ class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
     private static final Map<String, String> ELSEWHERE = Map.of(
-            "tenants/database.md", "integration-tests/servers/tenants WildFlyIT",
-            "scheduling.md", "examples/recipes SchedulingGuideTest",
-            "recipes.md", "examples/recipes RecipePagesTest",
-            "formats.md", "integration-tests/brokers/formats RegistryPageTest",
-            "cdc.md", "outbox-ra/adapter CdcPageTest");
+            "topics/tenants/database.md", "integration-tests/servers/tenants WildFlyIT",
+            "topics/scheduling.md", "examples/recipes SchedulingGuideTest",
+            "topics/recipes.md", "examples/recipes RecipePagesTest",
+            "topics/formats.md", "integration-tests/brokers/formats RegistryPageTest",
+            "topics/cdc.md", "outbox-ra/adapter CdcPageTest");
 
     /** The overview of the brokers and the rules of JSON have only fragments. Their modules test equivalent code. */
-    private static final Set<String> NOT_RUN = Set.of("brokers.md", "json.md");
+    private static final Set<String> NOT_RUN = Set.of("topics/brokers.md", "topics/json.md");
 
     @Test
     void everyGuideIsRunHereOrByANamedTest() {

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FailuresGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("failures.md", "", "## Retries");
+    static final Guide PAGE = new Guide("topics/retries.md", "", "## Retries");
 
     @RegisterExtension
-    static final Guide AFTER_RETRIES = new Guide("failures.md", "## Pause a consumer", "")
+    static final Guide AFTER_RETRIES = new Guide("topics/retries.md", "## Pause a consumer", "")
             .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
 
     /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FormatsGuideTest {
     /** RegistryPageTest runs the rest of the page. */
     @RegisterExtension
-    static final Guide PAGE = new Guide("formats.md", "", "## Schema registries");
+    static final Guide PAGE = new Guide("topics/formats.md", "", "## Schema registries");
 
     private static final String KEYS = "2026a:" + Tutorial.KEY;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class InboxGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("inbox.md");
+    static final Guide PAGE = new Guide("topics/inbox.md");
 
     /** Events can only be out of order if they come through a broker. */
     private static Project consumingService() throws IOException {
@@ -19,7 +19,7 @@ class InboxGuideTest {
                 .without("Orders")
                 .java(Tutorial.BILLING, PAGE.java("@Idempotent"))
                 .java("@ConsumedEvent(type = \"order.placed\") public record OrderPlaced(BigDecimal total) {}")
-                .properties(Guide.quote("consuming.md", "properties", "bootstrap.servers"));
+                .properties(Guide.quote("topics/consumers.md", "properties", "bootstrap.servers"));
     }
 
     @Test
@@ -35,7 +35,7 @@ class InboxGuideTest {
             shop.assertPrinted("""
                     FINE OUTBOX-304 Event 01a2bfbf-5a58-798e-b262-5d6c4837c35b, sequence 1, is a duplicate and is skipped (consumer 'billing').
                     """);
-            shop.assertSession(Guide.quote("concepts.md", "console", "outboxctl inspect"));
+            shop.assertSession(Guide.quote("guide/02-concepts.md", "console", "outboxctl inspect"));
         }
     }
 

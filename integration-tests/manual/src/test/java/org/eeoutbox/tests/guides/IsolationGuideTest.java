@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class IsolationGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("isolation.md");
+    static final Guide PAGE = new Guide("topics/isolation.md");
 
     private static final String BILLED = "SELECT COUNT(*) FROM effect WHERE consumer = 'billing'";
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class LogIdsTest {
 
-    private static final Path PAGE = Guide.CHECKOUT.resolve("docs/operations/log-ids.md");
+    private static final Path PAGE = Guide.CHECKOUT.resolve("docs/reference/log-ids.md");
     private static final String UPDATE = "updateLogIds";
     private static final List<String> MODULES = List.of(
             "connectors",

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class OtherProducersGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("other-producers.md");
+    static final Guide PAGE = new Guide("topics/other-producers.md");
 
     private static final String TOPIC = "outbox.event.order";
     private static final String PRODUCTS = "SELECT sku, name FROM product ORDER BY sku";

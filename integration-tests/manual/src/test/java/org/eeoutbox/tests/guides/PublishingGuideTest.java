@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class PublishingGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("publishing.md");
+    static final Guide PAGE = new Guide("topics/events.md");
 
     private static Project shop() throws IOException {
         return new Project().java(PAGE.java("class Checkout"));

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** The settings, commands and fragments of the pages whose classes examples/recipes tests. */
 class RecipeGuidesTest {
-    private static final String SCHEDULING = "scheduling.md";
-    private static final String RECURRING = "recipes.md";
+    private static final String SCHEDULING = "topics/scheduling.md";
+    private static final String RECURRING = "topics/recipes.md";
 
     @Test
     void aMessageIsCancelledAndAnEventIsListedAsScheduled() throws Exception {
@@ -75,10 +75,11 @@ class RecipeGuidesTest {
     @Test
     void aDeadLetterReachesItsConsumer() throws Exception {
         try (Application shop = new Project()
-                .java(Guide.quote("recipes.md", "java", "record PaymentReceived"))
-                .java(Guide.quote("recipes.md", "java", "class Receipts"))
-                .java(Guide.quote("recipes.md", "java", "class DeadLetters"))
-                .properties("outbox.messaging.strict=true\n" + Guide.quote("recipes.md", "properties", "dead-letter"))
+                .java(Guide.quote("topics/recipes.md", "java", "record PaymentReceived"))
+                .java(Guide.quote("topics/recipes.md", "java", "class Receipts"))
+                .java(Guide.quote("topics/recipes.md", "java", "class DeadLetters"))
+                .properties("outbox.messaging.strict=true\n"
+                        + Guide.quote("topics/recipes.md", "properties", "dead-letter"))
                 .deploy()) {
             List<String> logged = new ArrayList<>();
             Logger logger = Logger.getLogger("shop.DeadLetters");

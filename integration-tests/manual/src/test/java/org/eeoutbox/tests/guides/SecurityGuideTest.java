@@ -12,7 +12,7 @@ class SecurityGuideTest {
     private static final String ON_SERVERS = "The console's PayaraIT, WildFlyIT and LibertyIT run it.";
 
     @RegisterExtension
-    static final Guide PAGE = new Guide("security.md")
+    static final Guide PAGE = new Guide("topics/security.md")
             .notRun("@RunAs", ON_SERVERS)
             .notRun("<glassfish-web-app>", ON_SERVERS)
             .notRun("<application-bnd", ON_SERVERS)

@@ -14,31 +14,32 @@ class TenantGuidesTest {
     private static final String ON_SERVERS = "The tenants' WildFlyIT runs it, with Hibernate and PostgreSQL.";
 
     @RegisterExtension
-    static final Guide TENANTS = new Guide("tenants.md", "", "## A tenant column");
+    static final Guide TENANTS = new Guide("topics/tenants.md", "", "## A tenant column");
 
     @RegisterExtension
-    static final Guide COLUMN = new Guide("tenants.md", "## A tenant column", "## A schema per tenant")
+    static final Guide COLUMN = new Guide("topics/tenants.md", "## A tenant column", "## A schema per tenant")
             .notRun("class TenantResolver", ON_SERVERS)
             .notRun("@TenantId", ON_SERVERS)
             .notRun("hibernate.tenant_identifier_resolver", ON_SERVERS);
 
     @RegisterExtension
-    static final Guide SCHEMA = new Guide("tenants.md", "## A schema per tenant", "## Row-level security")
+    static final Guide SCHEMA = new Guide("topics/tenants.md", "## A schema per tenant", "## Row-level security")
             .notRun("class TenantSchemas", ON_SERVERS)
             .notRun("hibernate.multi_tenant_connection_provider", ON_SERVERS)
             .notRun("outbox.table.schema", ON_SERVERS);
 
     @RegisterExtension
-    static final Guide ROW_SECURITY = new Guide("tenants.md", "## Row-level security", "## Missing and unknown tenants")
+    static final Guide ROW_SECURITY = new Guide(
+                    "topics/tenants.md", "## Row-level security", "## Missing and unknown tenants")
             .notRun("CREATE POLICY", ON_SERVERS)
             .notRun("class SecuredTenants", ON_SERVERS)
             .notRun("shared-cache-mode", ON_SERVERS);
 
     @RegisterExtension
-    static final Guide STATE = new Guide("tenants.md", "## Missing and unknown tenants", "");
+    static final Guide STATE = new Guide("topics/tenants.md", "## Missing and unknown tenants", "");
 
     @RegisterExtension
-    static final Guide TIMERS = new Guide("tenants/timers.md");
+    static final Guide TIMERS = new Guide("topics/tenants/timers.md");
 
     @Test
     void anEventTravelsWithItsTenant() throws Exception {
@@ -160,11 +161,11 @@ class TenantGuidesTest {
     void aBeanListsStoresAndNamesAnotherForATenant() throws Exception {
         try (Application shop = new Project()
                 .java(TENANTS.java("class TenantContext"))
-                .java(Guide.quote("tenants/database.md", "java", "class DatabaseTenants"))
+                .java(Guide.quote("topics/tenants/database.md", "java", "class DatabaseTenants"))
                 .edit(
                         "DatabaseTenants",
                         "implements Tenants {",
-                        "implements Tenants {\n" + Guide.quote("tenants/database.md", "java", "storeOf"))
+                        "implements Tenants {\n" + Guide.quote("topics/tenants/database.md", "java", "storeOf"))
                 .java("""
                         public class TenantDatabases {
                             static javax.sql.DataSource of(String tenant) {

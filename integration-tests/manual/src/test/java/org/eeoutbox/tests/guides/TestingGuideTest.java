@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TestingGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("testing.md");
+    static final Guide PAGE = new Guide("topics/test-kit.md");
 
     @Test
     void theDependencyIsThatOfTheTutorial() {
@@ -17,11 +17,11 @@ class TestingGuideTest {
 
     @Test
     void theTutorialsPermanentFailureIsQuarantined() throws Exception {
-        String check = Guide.quote("getting-started.md", "java", "PermanentFailureException");
+        String check = Guide.quote("guide/01-getting-started.md", "java", "PermanentFailureException");
         new Project()
                 .edit("Billing", "package shop;", "package shop; import org.eeoutbox.PermanentFailureException;")
                 .edit("Billing", "em.persist(", check + "em.persist(")
-                .test(Guide.quote("getting-started.md", "java", "class BillingTest"))
+                .test(Guide.quote("guide/01-getting-started.md", "java", "class BillingTest"))
                 .runTests();
     }
 
@@ -29,8 +29,8 @@ class TestingGuideTest {
     @Test
     void theSamplesPass() throws Exception {
         Output output = new Project()
-                .java(Guide.quote("failures.md", "java", "class Mailer"))
-                .properties(Guide.quote("failures.md", "properties", "The mailer tries"))
+                .java(Guide.quote("topics/retries.md", "java", "class Mailer"))
+                .properties(Guide.quote("topics/retries.md", "properties", "The mailer tries"))
                 .java("""
                         @ApplicationScoped
                         public class HttpMailProvider implements Mailer.MailProvider {

@@ -19,7 +19,7 @@ final class Tutorial {
             "@ApplicationScoped public class Billing { @PersistenceContext EntityManager em; %s }";
 
     /** The settings of the tutorial's step "Publish to Kafka". */
-    static final String KAFKA = Guide.quote("getting-started.md", "properties", "outbox-kafka");
+    static final String KAFKA = Guide.quote("guide/01-getting-started.md", "properties", "outbox-kafka");
 
     /** Keeps a test from waiting seconds for a retry. */
     static final String SHORT_DELAYS = "outbox.attempts.min-delay=10ms";
@@ -27,7 +27,7 @@ final class Tutorial {
     /** A value for {@code outbox.payload.keys}, without its name. */
     static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
-    /** Implements the interface of the mailer in failures.md. */
+    /** Implements the interface of the mailer in topics/retries.md. */
     static final String FAKE_MAIL_PROVIDER = """
             @ApplicationScoped
             public class FakeMailProvider implements Mailer.MailProvider {

@@ -167,7 +167,8 @@ class PublishedArtifactsIT {
         </dependency></dependencies></dependencyManagement>
         """.formatted(deployed.toUri(), VERSION);
         String exclusions =
-                GettingStarted.blocks(Files.readString(GettingStarted.CHECKOUT.resolve("docs/servers.md")), "xml")
+                GettingStarted.blocks(
+                                Files.readString(GettingStarted.CHECKOUT.resolve("docs/topics/servers.md")), "xml")
                         .stream()
                         .filter(block -> block.startsWith("<exclusions>"))
                         .findFirst()

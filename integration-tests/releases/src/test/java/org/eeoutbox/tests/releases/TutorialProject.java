@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 
-/** The project that a reader of docs/getting-started.md creates, without its tests. */
+/** The project that a reader of docs/guide/01-getting-started.md creates, without its tests. */
 final class TutorialProject {
 
     private TutorialProject() {}

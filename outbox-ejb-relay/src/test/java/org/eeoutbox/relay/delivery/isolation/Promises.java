@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.eeoutbox.relay.delivery.isolation.ModelNode.Event;
 import org.eeoutbox.relay.delivery.isolation.ModelNode.ModelCall;
 
-/** The promises of docs/isolation.md, judged by the calls alone. Times are in milliseconds. */
+/** The promises of docs/topics/isolation.md, judged by the calls alone. Times are in milliseconds. */
 final class Promises {
 
     private final Traffic traffic;

@@ -57,7 +57,7 @@ class FailuresPageTest {
                     case TENANT_UNAVAILABLE -> "an [unavailable tenant]";
                     case OUTAGE -> "an outage of the outbox's database";
                 };
-        String line = Files.readAllLines(Path.of("../docs/failures.md")).stream()
+        String line = Files.readAllLines(Path.of("../docs/topics/retries.md")).stream()
                 .filter(each -> each.startsWith("| " + label))
                 .findFirst()
                 .orElseThrow();

@@ -90,7 +90,7 @@ public final class RouteCheck {
                     "OUTBOX-176 A transaction has stored events in another database (" + database + "), which is a copy"
                             + " of the outbox's own. This application does not publish them, and the copied tables do not"
                             + " show whether another does. Unless one does, add a bean of type org.eeoutbox.spi.Tenants"
-                            + " that lists the database in stores(). See docs/tenants.md.");
+                            + " that lists the database in stores(). See docs/topics/tenants.md.");
         }
     }
 
@@ -107,6 +107,6 @@ public final class RouteCheck {
                         + " in Tenants.storeOf(). Enter the tenant before the transaction begins.")
                 .orElseGet(() -> elsewhere + "the persistence unit's jta-data-source" + unserved
                         + " Add a bean of type org.eeoutbox.spi.Tenants that lists the database in stores(), or run a"
-                        + " relay for it. See docs/tenants.md.");
+                        + " relay for it. See docs/topics/tenants.md.");
     }
 }

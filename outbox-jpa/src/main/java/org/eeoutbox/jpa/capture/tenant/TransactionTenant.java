@@ -105,7 +105,7 @@ public final class TransactionTenant {
                 problem + ", so it reads and writes the wrong tenant's rows. The transaction is"
                         + " rolled back. Begin a transaction for each tenant, inside Tenants.runAs(); an EJB timer needs"
                         + " @TransactionAttribute(NOT_SUPPORTED) for that. To fire for another tenant on purpose, see"
-                        + " docs/tenants/timers.md.");
+                        + " docs/topics/tenants/timers.md.");
     }
 
     private static void warn(ReflectiveOperationException cause) {

@@ -165,7 +165,7 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
             findings.add(
                     Finding.error(
                             "An external reader should publish the events, but the database has no replication slot.",
-                            "Publish the remaining events with the built-in relay, then create the slot again (docs/debezium.md)."));
+                            "Publish the remaining events with the built-in relay, then create the slot again (docs/topics/debezium.md)."));
         }
         return findings;
     }
@@ -176,7 +176,7 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         return row.getBoolean("lost")
                 ? Finding.error(
                         slot + " is lost: WAL that it needs was removed.",
-                        "If an external reader used it, publish with the built-in relay first (docs/debezium.md). Then: "
+                        "If an external reader used it, publish with the built-in relay first (docs/topics/debezium.md). Then: "
                                 + drop)
                 : Finding.warning(
                         slot + " has no reader and retains " + row.getString("retained") + " of WAL.",

@@ -184,7 +184,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
                 System.Logger.Level.WARNING,
                 "OUTBOX-134 The external reader of slot ''{0}'' is more than {1} minutes behind ({2} bytes of WAL)."
                         + " Its events remain in outbox_event. Check that the connector is running and that its"
-                        + " topics exist, including the heartbeat topic (docs/debezium.md).",
+                        + " topics exist, including the heartbeat topic (docs/topics/debezium.md).",
                 reader.slot(),
                 Long.toString(STALL_TIMEOUT.toMinutes()),
                 Long.toString(now.written() - now.confirmed()));
@@ -214,7 +214,7 @@ final class SlotProgress implements RetentionDialect.ReaderProgress {
                     System.Logger.Level.ERROR,
                     "OUTBOX-130 The external reader of slot ''{0}'' may have missed events: {1}. The channels are paused"
                             + " and cleanup has stopped, so the events remain in outbox_event. Switch to the built-in"
-                            + " relay to publish them (docs/debezium.md).",
+                            + " relay to publish them (docs/topics/debezium.md).",
                     reader.slot(),
                     reason);
         }

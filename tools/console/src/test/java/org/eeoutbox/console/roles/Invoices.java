@@ -8,7 +8,7 @@ import jakarta.ejb.Stateless;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** The protected EJB that the sample of docs/security.md calls. Notes each call with its caller. */
+/** The protected EJB that the sample of docs/topics/security.md calls. Notes each call with its caller. */
 @Stateless
 public class Invoices {
     @PersistenceContext

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Debezium, as docs/debezium.md configures it, publishes the events, and the outbox removes what it has read. */
+/** Debezium, as docs/topics/debezium.md configures it, publishes the events, and the outbox removes what it has read. */
 class DebeziumIT {
 
     private static final int WRITERS = 4;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The JSON and the guarantees of docs/debezium.md on Kafka Connect, with a broker that auto-creates no topics. */
+/** The JSON and the guarantees of docs/topics/debezium.md on Kafka Connect, with a broker that auto-creates no topics. */
 class KafkaConnectIT {
 
     private static final String REQUEST_SIZE = "producer.override.max.request.size";

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.eeoutbox.lab.Postgres;
 
-/** The samples of docs/debezium.md, so that tests run what users copy. */
+/** The samples of docs/topics/debezium.md, so that tests run what users copy. */
 final class Manual {
 
     private record Request(String name, Map<String, String> config) {}
@@ -40,7 +40,7 @@ final class Manual {
 
     static String firstBlock(String language) {
         try {
-            String page = Files.readString(Path.of("../../../docs/debezium.md"));
+            String page = Files.readString(Path.of("../../../docs/topics/debezium.md"));
             int start = page.indexOf('\n', page.indexOf("```" + language));
             return page.substring(start, page.indexOf("```", start)).strip();
         } catch (IOException e) {

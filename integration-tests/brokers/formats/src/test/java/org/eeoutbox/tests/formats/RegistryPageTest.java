@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import shop.avro.OrderPlaced;
 
-/** Runs the registry samples of docs/formats.md, with only the registry's address replaced. */
+/** Runs the registry samples of docs/topics/formats.md, with only the registry's address replaced. */
 class RegistryPageTest {
 
     @AutoClose
@@ -69,7 +69,7 @@ class RegistryPageTest {
 
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../../docs/formats.md")))
+                .matcher(Files.readString(Path.of("../../../docs/topics/formats.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

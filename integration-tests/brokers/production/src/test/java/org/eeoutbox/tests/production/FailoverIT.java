@@ -27,8 +27,8 @@ class FailoverIT {
 
     @Test
     void requestsSucceedAfterAFailoverOnlyWithTheUrlOfTheProductionPage() throws Exception {
-        String url =
-                Docs.block("production.md", "Connect the application", "text").strip();
+        String url = Docs.block("guide/08-production.md", "Connect the application", "text")
+                .strip();
         try (Postgres postgres = Postgres.builder().fsync(false).start();
                 PayaraMicro server = ShopWar.payara(directory).start()) {
             Shop advised = Shop.create(postgres, "advised");

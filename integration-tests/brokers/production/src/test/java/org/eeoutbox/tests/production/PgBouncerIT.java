@@ -46,7 +46,7 @@ class PgBouncerIT {
     void start() throws IOException, SQLException {
         postgres = Postgres.builder().fsync(false).start();
         shop = Shop.create(postgres, "shop");
-        pooler = new PgBouncer(postgres, directory, Docs.block("databases.md", "PgBouncer", "ini"), POOL_SIZE);
+        pooler = new PgBouncer(postgres, directory, Docs.block("topics/databases.md", "PgBouncer", "ini"), POOL_SIZE);
     }
 
     @AfterEach
@@ -142,7 +142,7 @@ UNION ALL SELECT locktype FROM pg_locks WHERE locktype = 'advisory'""")).isEmpty
 
     /** The documented URL of the database "shop". */
     private String jdbcUrl() throws IOException {
-        return Docs.block("databases.md", "PgBouncer", "text")
+        return Docs.block("topics/databases.md", "PgBouncer", "text")
                 .strip()
                 .replace("pgbouncer:6432", "127.0.0.1:" + pooler.port());
     }

@@ -32,8 +32,8 @@ class ReadTimeoutIT {
 
     @Test
     void withTheUrlOfTheProductionPage() throws Exception {
-        String url =
-                Docs.block("production.md", "Connect the application", "text").strip();
+        String url = Docs.block("guide/08-production.md", "Connect the application", "text")
+                .strip();
         verify("&" + url.substring(url.indexOf('?') + 1));
     }
 

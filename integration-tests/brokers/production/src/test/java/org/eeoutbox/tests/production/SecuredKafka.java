@@ -34,7 +34,7 @@ final class SecuredKafka implements AutoCloseable {
     static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
     private static final String KEYSTORE_PASSWORD = "keystore-Secret-53";
-    private static final String PAGE = "brokers/kafka-security.md";
+    private static final String PAGE = "topics/brokers/kafka-security.md";
     private static final String KAFKA = "org.apache.kafka.common.security.";
 
     /** What users mount at /etc/kafka. */

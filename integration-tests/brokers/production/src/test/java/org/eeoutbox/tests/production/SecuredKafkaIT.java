@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The logins of docs/brokers/kafka-security.md, for publishing and consuming. */
+/** The logins of docs/topics/brokers/kafka-security.md, for publishing and consuming. */
 class SecuredKafkaIT {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

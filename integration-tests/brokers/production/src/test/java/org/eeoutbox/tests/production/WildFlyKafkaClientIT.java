@@ -33,7 +33,8 @@ class WildFlyKafkaClientIT {
         try (Stream<Path> files = Files.find(directory, 2, (file, any) -> file.endsWith("jboss-modules.jar"))) {
             Path home = files.findFirst().orElseThrow().getParent();
             Files.copy(Path.of("target", JAR), home.resolve(JAR));
-            Command.run(home, List.of("sh", "-ec", Docs.block("brokers/kafka.md", "WildFly's Kafka client", "sh")));
+            Command.run(
+                    home, List.of("sh", "-ec", Docs.block("topics/brokers/kafka.md", "WildFly's Kafka client", "sh")));
         }
         try (Postgres postgres = Postgres.builder().fsync(false).start();
                 KafkaBroker kafka = KafkaBroker.builder().start()) {

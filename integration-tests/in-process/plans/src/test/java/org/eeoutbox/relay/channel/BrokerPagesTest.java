@@ -103,7 +103,7 @@ class BrokerPagesTest {
 
     private static List<String> blocks(String page, String language) throws IOException {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../../docs/brokers", page)))
+                .matcher(Files.readString(Path.of("../../../docs/topics/brokers", page)))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

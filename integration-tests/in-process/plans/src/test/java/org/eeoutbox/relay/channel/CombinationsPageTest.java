@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** docs/brokers.md says that everything combines, and lists the exceptions. This compares them with the channel plan. */
+/** docs/topics/brokers.md says that everything combines, and lists the exceptions. This compares them with the channel plan. */
 class CombinationsPageTest {
 
     private static final Map<String, String> PACKAGINGS =
@@ -43,7 +43,7 @@ class CombinationsPageTest {
                 assertThat(works(source, setup)).as("%s, %s", source, setup).isEqualTo(!lacksMessaging && !cannotPark);
             }
         }
-        assertThat(Files.readString(Path.of("../../../docs/brokers.md")))
+        assertThat(Files.readString(Path.of("../../../docs/topics/brokers.md")))
                 .contains(
                         "| " + String.join(", ", SERVERS_CONNECTORS)
                                 + " | a server and application without [Reactive Messaging]",

@@ -16,14 +16,14 @@ import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the table of delivery timeouts in docs/configuration.md against the connectors' bindings. */
+/** Holds the table of delivery timeouts in docs/reference/configuration.md against the connectors' bindings. */
 class DeliveryTimeoutsPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outbox-kafka", "smallrye-kafka", "liberty-kafka", "outbox-jms", "outbox-rabbitmq"})
     void theDocumentedSendTimeoutIsTheDefaultAndCanBeSet(String connector) throws IOException {
         String documented = Pattern.compile("(?m)^\\| [^|]*`" + connector + "`[^|]*\\|[^|]*\\| ([\\d.]+ s) \\|$")
-                .matcher(Files.readString(Path.of("../../../docs/configuration.md")))
+                .matcher(Files.readString(Path.of("../../../docs/reference/configuration.md")))
                 .results()
                 .findFirst()
                 .orElseThrow()

@@ -18,7 +18,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
-/** Follows docs/quarkus.md to a repaired event, in the installed Chromium. */
+/** Follows docs/topics/quarkus.md to a repaired event, in the installed Chromium. */
 @NullMarked
 class QuarkusBrowserIT {
 

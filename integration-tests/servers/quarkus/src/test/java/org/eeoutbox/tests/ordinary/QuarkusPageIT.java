@@ -22,7 +22,7 @@ class QuarkusPageIT {
                 example.append(Files.readString(file));
             }
         }
-        String page = Files.readString(Path.of("../../../docs/quarkus.md"));
+        String page = Files.readString(Path.of("../../../docs/topics/quarkus.md"));
 
         assertThat(Pattern.compile("(?s)```(?:java|xml|properties)(.*?)```")
                         .matcher(page)

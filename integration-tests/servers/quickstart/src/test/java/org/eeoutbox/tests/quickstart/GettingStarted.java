@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eeoutbox.lab.Checkout;
 
-/** The samples of docs/getting-started.md. */
+/** The samples of docs/guide/01-getting-started.md. */
 public final class GettingStarted {
     public static final Path CHECKOUT = Checkout.root();
     public static final Path QUICKSTART = CHECKOUT.resolve("examples/quickstart");
@@ -53,6 +53,6 @@ public final class GettingStarted {
     }
 
     public static String page() throws IOException {
-        return Files.readString(CHECKOUT.resolve("docs/getting-started.md"));
+        return Files.readString(CHECKOUT.resolve("docs/guide/01-getting-started.md"));
     }
 }

@@ -54,10 +54,11 @@ class KafkaLogIT {
     }
 
     private AppServer start(KafkaBroker kafka, String protocol) throws IOException {
-        String logging = Files.readAllLines(GettingStarted.QUICKSTART.resolve("../../docs/brokers/kafka.md")).stream()
-                .filter(line -> line.startsWith("<logging "))
-                .findFirst()
-                .orElseThrow();
+        String logging =
+                Files.readAllLines(GettingStarted.QUICKSTART.resolve("../../docs/topics/brokers/kafka.md")).stream()
+                        .filter(line -> line.startsWith("<logging "))
+                        .findFirst()
+                        .orElseThrow();
         War war = War.copy(GettingStarted.LOCAL_WAR, directory)
                 .withLibrariesOf(
                         GettingStarted.WAR,

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The quickstart with the dependency that docs/servers.md gives for a server without MicroProfile. */
+/** The quickstart with the dependency that docs/topics/servers.md gives for a server without MicroProfile. */
 @NullMarked
 class WithoutMicroProfileIT {
     private static final Pattern PROBLEM = Pattern.compile(" (WARN|ERROR) ");
@@ -136,7 +136,7 @@ class WithoutMicroProfileIT {
     }
 
     private static String dependency() throws IOException {
-        return GettingStarted.blocks(Files.readString(GettingStarted.CHECKOUT.resolve("docs/servers.md")), "xml")
+        return GettingStarted.blocks(Files.readString(GettingStarted.CHECKOUT.resolve("docs/topics/servers.md")), "xml")
                 .stream()
                 .filter(block -> block.contains("smallrye-config"))
                 .findFirst()

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * What runs when a transaction commits, and what an exception there does, on every server. The capture rests on these
  * observations; the specifications leave most of them open. A failure here after a server's update means: read
- * docs/internals.md, "When things run at commit", before anything else.
+ * contributing/internals.md, "When things run at commit", before anything else.
  */
 class CommitOrderIT extends CommitProbe {
 

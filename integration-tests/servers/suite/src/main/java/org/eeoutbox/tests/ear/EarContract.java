@@ -48,7 +48,7 @@ public abstract class EarContract {
     @ArquillianResource
     Deployer deployer;
 
-    /** As docs/servers.md describes it. */
+    /** As docs/topics/servers.md describes it. */
     @Deployment(name = "one-relay", testable = false)
     static EnterpriseArchive oneRelay() {
         return withSharedModules(ear(

@@ -40,7 +40,7 @@ record Databases(Postgres server, Style style) {
         execute(SHARED, INVOICE.formatted("public"));
         if (style == Style.ROW_SECURITY) {
             execute(SHARED, ROW_SECURITY.formatted(RESTRICTED_USER));
-            Pages.blocks("tenants.md", "Row-level security", "sql").forEach(script -> execute(SHARED, script));
+            Pages.blocks("topics/tenants.md", "Row-level security", "sql").forEach(script -> execute(SHARED, script));
         }
         for (String tenant : TENANTS) {
             if (style == Style.SCHEMA) {

@@ -15,10 +15,10 @@ class PagesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tenants.md          | ShopTenants TenantContext TenantResolver Invoice TenantListener MultitenantInvoice \
+            topics/tenants.md          | ShopTenants TenantContext TenantResolver Invoice TenantListener MultitenantInvoice \
                                   TenantSchemas SecuredTenants Account Accounts
-            tenants/database.md | DatabaseTenants TenantDatabases
-            tenants/timers.md   | BillingTimer PartnerTenants
+            topics/tenants/database.md | DatabaseTenants TenantDatabases
+            topics/tenants/timers.md   | BillingTimer PartnerTenants
             """)
     void aPageShowsItsClassesWithTheirImports(String page, String classes) {
         assertThat(Pages.blocks(page, "java"))
@@ -32,7 +32,7 @@ class PagesTest {
 
     @Test
     void theSampleThatDerivesATenantIsTested() {
-        assertThat(Pages.blocks("tenants.md", "java"))
+        assertThat(Pages.blocks("topics/tenants.md", "java"))
                 .filteredOn(block -> block.contains(" derive("))
                 .singleElement()
                 .satisfies(block -> assertThat(

@@ -18,11 +18,11 @@ import org.eeoutbox.tests.tenants.app.Secured;
 
 /** How the persistence unit keeps tenants apart, as its section of the manual sets it up. */
 enum Style {
-    COLUMN("tenants.md", "Hibernate", Invoice.class),
-    ECLIPSELINK_COLUMN("tenants.md", "EclipseLink", MultitenantInvoice.class),
-    SCHEMA("tenants.md", "A schema per tenant", PlainInvoice.class),
-    DATABASE("tenants/database.md", "A database per tenant", PlainInvoice.class),
-    ROW_SECURITY("tenants.md", "Row-level security", PlainInvoice.class);
+    COLUMN("topics/tenants.md", "Hibernate", Invoice.class),
+    ECLIPSELINK_COLUMN("topics/tenants.md", "EclipseLink", MultitenantInvoice.class),
+    SCHEMA("topics/tenants.md", "A schema per tenant", PlainInvoice.class),
+    DATABASE("topics/tenants/database.md", "A database per tenant", PlainInvoice.class),
+    ROW_SECURITY("topics/tenants.md", "Row-level security", PlainInvoice.class);
 
     private final String page;
     private final String heading;

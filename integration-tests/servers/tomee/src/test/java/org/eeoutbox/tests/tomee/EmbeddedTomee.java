@@ -22,7 +22,7 @@ import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.War;
 
-/** TomEE in a JVM of its own, with the quickstart as docs/servers.md sets it up. */
+/** TomEE in a JVM of its own, with the quickstart as docs/topics/servers.md sets it up. */
 record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -49,12 +49,12 @@ record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoClosea
         return war;
     }
 
-    /** The code block of docs/servers.md that begins with the text. */
+    /** The code block of docs/topics/servers.md that begins with the text. */
     static String fromManual(String beginning) throws IOException {
-        String page = Files.readString(Checkout.root().resolve("docs/servers.md"));
+        String page = Files.readString(Checkout.root().resolve("docs/topics/servers.md"));
         int start = page.indexOf("```xml\n" + beginning);
         if (start < 0) {
-            throw new IllegalStateException("No block of docs/servers.md begins with " + beginning);
+            throw new IllegalStateException("No block of docs/topics/servers.md begins with " + beginning);
         }
         return page.substring(page.indexOf(beginning, start), page.indexOf("\n```", start));
     }

@@ -12,7 +12,7 @@ import org.eeoutbox.ra.OutboxBatch;
 import org.eeoutbox.ra.OutboxMessageListener;
 import org.jboss.ejb3.annotation.ResourceAdapter;
 
-/** A bean as docs/cdc.md has it; two of three calls fail after they have written, and their batch comes again. */
+/** A bean as docs/topics/cdc.md has it; two of three calls fail after they have written, and their batch comes again. */
 @MessageDriven
 @ResourceAdapter("outbox-ra.rar")
 public class Projection implements OutboxMessageListener {

@@ -21,7 +21,7 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Test;
 
-/** An application with a message-driven bean of its own and without the outbox: docs/cdc.md, "Events in a bean of your own". */
+/** An application with a message-driven bean of its own and without the outbox: docs/topics/cdc.md, "Events in a bean of your own". */
 @ArquillianTest
 @RunAsClient
 class WildFlyProjectionIT {

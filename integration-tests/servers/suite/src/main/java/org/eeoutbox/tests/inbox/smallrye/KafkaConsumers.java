@@ -19,7 +19,7 @@ public class KafkaConsumers {
     @PersistenceContext
     EntityManager em;
 
-    /** Configured as in docs/consuming.md. */
+    /** Configured as in docs/topics/consumers.md. */
     @Incoming("documented")
     @Idempotent("documented")
     public void documented(ConsumerRecord<String, String> event) {

@@ -49,7 +49,7 @@ class TenantRollbackIT {
             throws IOException, SQLException {
         shop = new Installation(directory);
         shop.sql(SHARED, "INSERT INTO tenant VALUES ('acme'), ('globex'), ('sandbox'), ('initech'), ('hooli')");
-        shop.sql(SHARED, block("docs/tenants.md", "CREATE FUNCTION"));
+        shop.sql(SHARED, block("docs/topics/tenants.md", "CREATE FUNCTION"));
         shop.sql(SHARED, "SET app.tenant = 'acme'; INSERT INTO account (id, balance) VALUES (1, 0)");
         shop.deploy(5, SHARED);
 
@@ -123,7 +123,7 @@ class TenantRollbackIT {
         assertThat(shop.sql(SHARED, tenants)).containsExactlyInAnyOrder("acme", "initech", "hooli", "umbrella");
 
         shop.outboxctl(SHARED, block(FROM_5, "outboxctl erase-tenant"));
-        shop.outboxctl("sandbox", block("docs/tenants/database.md", "outboxctl erase-tenant"));
+        shop.outboxctl("sandbox", block("docs/topics/tenants/database.md", "outboxctl erase-tenant"));
         shop.stopAllNodes();
         shop.deploy(4, SHARED);
     }
