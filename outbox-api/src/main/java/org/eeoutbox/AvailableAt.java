@@ -26,6 +26,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A scheduled event has no sequence number, whatever {@link Outboxed#ordered()} says. It therefore does not hold up its
  * aggregate's later events, and its cancellation leaves no gap.
+ *
+ * <p>The time must lie between the years 1970 and 9999. An Avro field can be a {@code timestamp-millis},
+ * {@code timestamp-micros} or {@code timestamp-nanos}.
  */
 @NullMarked
 @Documented

@@ -22,6 +22,16 @@ import org.jspecify.annotations.NullMarked;
  * transaction, but not those fired later: to reschedule, cancel and then fire again.
  *
  * <p>An application-scoped CDI bean; inject it. Safe for use by several threads.
+ *
+ * <p>If an aggregate has several events of one type, some may have been released already, so compare
+ * {@link Cancellation#count()}. Subtypes of one {@link Outboxed} class share its type, so naming that class cancels
+ * them all. If the event's id is a UUID or an integer and the given id is not, {@code cancel} throws. If two
+ * transactions cancel the same event, only one is in time.
+ *
+ * <p>At REPEATABLE READ, {@code cancel} misses an aggregate's first event if that was scheduled after the transaction's
+ * first read; a rescheduled event is found. PostgreSQL at that level, and MariaDB with
+ * {@code innodb_snapshot_isolation}, fail the transaction if the event has changed meanwhile. Retry it then, also after
+ * an {@link OutboxStoreException}.
  */
 @NullMarked
 public interface OutboxSchedule {

@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  *       and has an overload of it. Weld skips that method, so each delivery fails before the call.
  * </ul>
  *
+ * <p>An inherited method may come from a generic or package-private superclass, and an override's call of {@code super}
+ * is part of the same delivery. An EJB is called through its no-interface view, or through a business interface that
+ * has the method.
+ *
  * @param unchecked whether {@link #requireInterception} is still due
  */
 record ConsumerBean(

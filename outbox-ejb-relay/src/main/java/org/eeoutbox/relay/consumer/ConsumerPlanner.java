@@ -31,7 +31,16 @@ import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
 
-/** Decides whether the outbox calls a channel's {@code @Incoming} methods, and where their events come from. Immutable. */
+/**
+ * Decides whether the outbox calls a channel's {@code @Incoming} methods, and where their events come from. Immutable.
+ *
+ * <p>A channel has one caller: if the outbox calls one of its methods, it calls them all. It also calls a method that
+ * takes a generated class from a Kafka deserializer, if the application has no converter or configuration map. Such a
+ * class is never upcast.
+ *
+ * <p>The outbox opens its own connectors itself without Reactive Messaging, and in an EAR whose modules share the
+ * outbox. It then also calls plain methods that take text or bytes.
+ */
 public final class ConsumerPlanner {
 
     private final ConsumerFacts facts;

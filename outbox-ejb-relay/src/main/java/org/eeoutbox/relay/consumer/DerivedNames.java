@@ -11,7 +11,12 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.PendingLogMessage;
 
-/** Finds the Kafka groups, RabbitMQ queues and JMS subscriptions that are named after their consumers, and so change with them. */
+/**
+ * Finds the Kafka groups, RabbitMQ queues and JMS subscriptions that are named after their consumers, and so change with them.
+ *
+ * <p>Only an {@code @Idempotent} beside the {@code @Incoming}, or on the class that declares that method, counts for
+ * such a name.
+ */
 record DerivedNames(ConsumerFacts facts, Config config) {
 
     private static final String GROUP = "group.id";

@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event types that a consumer accepts, and the class to which each is deserialized. All classes are found at
  * deployment, from the parameter's type; a message can only choose among them.
+ *
+ * <p>An event arrives as its own subclass only if that is marked, is permitted by a sealed type, or is a readable class
+ * nested in the same top-level class as the marked one. Otherwise it arrives as the nearest such superclass. A consumer
+ * of an interface without a marked supertype receives only the implementations that are found in these ways.
+ *
+ * <p>Two classes with the same type, version and channel reach each other's consumers.
  */
 public record EventSelector(List<Choice> choices) {
 

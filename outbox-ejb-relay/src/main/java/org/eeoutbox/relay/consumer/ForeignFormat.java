@@ -23,6 +23,8 @@ import org.eeoutbox.operations.Repair;
  * <p>A message is {@linkplain #identify identified} when it arrives, and its parked copy again, so that a corrected setting or a
  * repaired header takes effect. It is {@linkplain #open opened} only for the call, so its copy and its aggregate depend on no setting.
  *
+ * <p>A binary id is read as Base64.
+ *
  * @param headers the name of the header that holds an attribute, by attribute
  * @param connectJson whether keys, values and those headers may have been written by Kafka Connect's JsonConverter;
  *     empty if that is not set

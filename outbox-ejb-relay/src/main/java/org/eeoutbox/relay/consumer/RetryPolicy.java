@@ -13,6 +13,11 @@ import org.eeoutbox.relay.engine.RelayConfig;
 /**
  * How one consumer's failures are retried. Immutable.
  *
+ * <p>If several rules match a failure, the outbox's own two exceptions come first. Then a subclass wins over its
+ * superclass, an outer exception over its cause, and the consumer's rule over the channel's.
+ *
+ * <p>On a local channel without parking, the lowest limit and the longest delay among the failing consumers apply.
+ *
  * @param ownDelays whether a delay is set for the consumer or its channel, rather than for the whole application
  * @param rules the exception classes that mean a permanent failure or a wait; of two rules for one class, the first
  *     counts

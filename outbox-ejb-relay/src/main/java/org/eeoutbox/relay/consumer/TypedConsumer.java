@@ -14,7 +14,11 @@ import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 
-/** One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable. */
+/**
+ * One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable.
+ *
+ * <p>With {@code @Acknowledgment(MANUAL)} and no inbox, a call lasts until the ack or nack.
+ */
 public final class TypedConsumer {
 
     /**

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * A structured-mode CloudEvent in a message without its content type, as Debezium's CloudEventsConverter writes it. Only the
  * consumer's class shows whether it wants the envelope or the data. The envelope never identifies the event, so that the
  * inbox key does not depend on that class.
+ *
+ * <p>A class with the property {@code specversion}, {@code data} or {@code data_base64} gets the envelope. So do text,
+ * bytes, maps, JSON trees, polymorphic types and an application's deserializer. An event without data arrives as a
+ * tombstone, unless the envelope itself has properties of the class.
  */
 @NullMarked
 record UnlabelledCloudEvent(JsonObject envelope) {

@@ -28,6 +28,13 @@ import org.eeoutbox.spi.ShardId;
 /**
  * Reports a node's consumers to the default store, and applies the pauses that operators have set there. While that store cannot be
  * read, the pauses stay as they were. Thread-safe.
+ *
+ * <p>A pause applies to all tenants and stores. A node that has started during an outage of the default store knows no
+ * pauses. Scheduled events that come due during a pause are listed as waiting, and not as pending.
+ *
+ * <p>On a paused channel that does not park, {@code outbox-kafka} stays in its group. The RabbitMQ and JMS connectors
+ * disconnect, because their brokers drop an unacked message after too many timeouts. The node stays ready, and unacked
+ * messages come again after the pause, even if their calls had finished.
  */
 public final class Pauses {
 

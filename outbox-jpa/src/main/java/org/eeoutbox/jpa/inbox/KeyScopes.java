@@ -19,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
  * <p>Keys are separate if several beans override the same method for different channels, and an override merely
  * inherits its consumer name, since nobody chose to share that name. All other methods with the name share their keys,
  * as do the methods of one bean or one channel.
+ *
+ * <p>A separate key includes the channel, so renaming that channel makes its redelivered events count as new. The
+ * console shows an event as processed once either bean has processed it.
  */
 @NullMarked
 final class KeyScopes {

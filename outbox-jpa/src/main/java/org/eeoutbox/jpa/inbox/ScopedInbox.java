@@ -32,6 +32,9 @@ import org.jspecify.annotations.NullMarked;
  *   <li>The floor, which is the last value that release 6 was found to have set. No scope waits for an event at or
  *       below the floor.
  * </ul>
+ *
+ * <p>On a local channel the inbox reports no gaps, since the relay preserves the order, and other deployments may
+ * consume some of the events.
  */
 @NullMarked
 record ScopedInbox(InboxTable table, KeyScope scope) {

@@ -16,7 +16,7 @@ class ConsumingGuideTest {
     static final Guide PAGE = new Guide("topics/consumers.md");
 
     private static Project shop() throws IOException {
-        return new Project().java(Tutorial.BILLING, PAGE.java("@Idempotent"));
+        return new Project();
     }
 
     @Test

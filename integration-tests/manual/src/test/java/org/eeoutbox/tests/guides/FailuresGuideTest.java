@@ -9,13 +9,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FailuresGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("topics/retries.md", "", "## Retries");
-
-    @RegisterExtension
-    static final Guide AFTER_RETRIES = new Guide("topics/retries.md", "## Pause a consumer", "")
+    static final Guide PAGE = new Guide("topics/retries.md", "## Parking", "")
             .notRun("ON CONFLICT", "It is PostgreSQL's syntax, for a table that the tutorial does not have.");
 
-    /** The shop of the page's incident. Its effects are the rows of the table {@code effect}. */
+    /** A shop whose billing fails for tea. Its effects are the rows of the table {@code effect}. */
     static Project shop() throws IOException {
         return new Project()
                 .without("Orders")
@@ -67,7 +64,7 @@ class FailuresGuideTest {
     }
 
     @Test
-    void theIncidentGoesAsPrinted() throws Exception {
+    void aFailingEventIsParkedQuarantinedAndRepublished() throws Exception {
         try (Application shop =
                 shop().properties("outbox.consumer.orders.attempts.max=3").deploy()) {
             shop.fire(shop.create("ItemOrdered", 42, "tea"), shop.create("ItemOrdered", 42, "cups"));
@@ -75,19 +72,38 @@ class FailuresGuideTest {
 
             shop.assertPrinted("INFO OUTBOX-200 Relay started for channels 'orders' and the parked events of 'billing',"
                     + " 'shipping': 2 workers per channel, batches of up to 1000 events, a heartbeat every ….");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-334"));
+            shop.assertPrinted("""
+                    WARNING OUTBOX-323 The consumer 'billing' (shop.Billing.on) failed on event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders'.
+                    java.lang.IllegalStateException: No tax rate for tea
+                    WARNING OUTBOX-334 Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders' has failed in the consumer 'billing'. It is parked for that consumer, and the others go on.
+                    """);
             shop.assertPrinted(
                     "WARNING OUTBOX-216 … failed in the consumer 'billing' (attempts counted: 1); retrying in …");
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-217"));
+            shop.assertPrinted("""
+                    SEVERE OUTBOX-217 Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders' failed in the consumer 'billing' and is in quarantine after 3 attempts (IllegalStateException). Inspect it with 'outboxctl show 01a2bfbf-1cec-70cc-84bd-c53daa1808b7', then republish or discard it.
+                    """);
             assertThat(shop.printed()).noneMatch(line -> line.contains("OUTBOX-210"));
-            shop.assertSession(PAGE.block("console", "degraded"));
-            shop.assertSession(PAGE.block("console", "outboxctl find"));
+            shop.assertSession("""
+                    $ outboxctl status
+                    CHANNEL  CONSUMER  STATE     PENDING  WAITING  QUARANTINED  BLOCKED  OLDEST PENDING  REASON
+                    orders             ok        0        0        0            0        0 s             Its consumer 'billing' needs attention; see that row.
+                    orders   billing   degraded  0        1        1            1        0 s             1 event is quarantined after IllegalStateException. Fix the cause and republish it, or discard it.
+                    orders   shipping  ok        0        0        0            0        0 s             No event is late, blocked or quarantined.
+                    """);
+            shop.assertSession("""
+                    $ outboxctl find
+                    ID                                    CHANNEL  CONSUMER  AGGREGATE  SEQUENCE  TYPE          SINCE                        WAITING  ATTEMPTS  ERROR
+                    01a2bfbf-1cec-70cc-84bd-c53daa1808b7  orders   billing   order 42   1         item.ordered  2026-12-29T03:01:45.121517Z           3         IllegalStateException: shop.Billing.on: java.lang.IllegalStateException: No tax rate for tea
+                    """);
             assertThat(shop.outboxctl(PAGE.block("sh", "--state waiting"))).containsPattern("order 42 +2 ");
             shop.assertRows(itemsOf("shipping"), "tea", "cups");
             shop.assertRows(itemsOf("billing"));
 
             shop.call("Billing", "fix");
-            shop.assertSession(PAGE.block("console", "outboxctl republish"));
+            shop.assertSession("""
+                    $ outboxctl republish 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 --consumer billing --reason "tax rate added"
+                    Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 for the consumer 'billing' will be retried now, followed by its successors.
+                    """);
 
             shop.assertRows(itemsOf("billing"), "tea", "cups");
             shop.assertRows(itemsOf("shipping"), "tea", "cups");
@@ -98,7 +114,9 @@ class FailuresGuideTest {
                     orders   billing   ok     0        0        0            0        0 s             No event is late, blocked or quarantined.
                     orders   shipping  ok     0        0        0            0        0 s             No event is late, blocked or quarantined.
                     """);
-            shop.assertPrinted(PAGE.block("text", "OUTBOX-362"));
+            shop.assertPrinted("""
+                    INFO OUTBOX-362 Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders' has been processed by the consumer 'billing' after all.
+                    """);
             assertThat(shop.printed())
                     .filteredOn(line -> line.contains("OUTBOX-362"))
                     .hasSize(1);
@@ -107,8 +125,10 @@ class FailuresGuideTest {
 
     @Test
     void aPausedConsumerCatchesUpInOrder() throws Exception {
-        List<String> commands =
-                AFTER_RETRIES.block("sh", "outboxctl pause").lines().toList();
+        List<String> commands = """
+                    outboxctl pause orders --consumer billing --reason "the tax service is down"
+                    outboxctl resume orders --consumer billing --reason "it is back"
+                    """.lines().toList();
         try (Application shop = shop().deploy()) {
             shop.startNode();
             assertThat(shop.outboxctl(commands.get(0))).contains("the other consumers go on");
@@ -127,7 +147,7 @@ class FailuresGuideTest {
     void aHangingCallIsLoggedAndInterrupted() throws Exception {
         Project project = shop().without("Shipping")
                 .properties("outbox.consumer.orders.slow-after=100ms")
-                .properties(AFTER_RETRIES.properties("timeout").replace("5min", "1s"));
+                .properties(PAGE.properties("timeout").replace("5min", "1s"));
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("ItemOrdered", 42, "slow"));
             shop.startNode();

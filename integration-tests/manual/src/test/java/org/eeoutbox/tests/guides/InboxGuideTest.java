@@ -17,15 +17,13 @@ class InboxGuideTest {
     private static Project consumingService() throws IOException {
         return new Project()
                 .without("Orders")
-                .java(Tutorial.BILLING, PAGE.java("@Idempotent"))
                 .java("@ConsumedEvent(type = \"order.placed\") public record OrderPlaced(BigDecimal total) {}")
                 .properties(Guide.quote("topics/consumers.md", "properties", "bootstrap.servers"));
     }
 
     @Test
     void aRedeliveredEventTakesEffectOnce() throws Exception {
-        Project project =
-                new Project().java(Tutorial.BILLING, PAGE.java("@Idempotent")).properties(PAGE.properties("retention"));
+        Project project = new Project().properties(PAGE.properties("retention"));
         try (Application shop = project.deploy()) {
             shop.fire(shop.create("OrderPlaced", ORDER, TOTAL));
             shop.outbox().relay();
@@ -35,7 +33,15 @@ class InboxGuideTest {
             shop.assertPrinted("""
                     FINE OUTBOX-304 Event 01a2bfbf-5a58-798e-b262-5d6c4837c35b, sequence 1, is a duplicate and is skipped (consumer 'billing').
                     """);
-            shop.assertSession(Guide.quote("guide/02-concepts.md", "console", "outboxctl inspect"));
+            shop.assertSession("""
+                    $ outboxctl inspect 7c9e6679-7425-40de-944b-e07fc1f90ae7
+                    order 7c9e6679-7425-40de-944b-e07fc1f90ae7: 1 event in this database
+                      billing: 1 processed
+
+                    #1 order.placed 01a2bfbf-5a58-798e-b262-5d6c4837c35b
+                      published on orders, occurred 2026-12-29T03:01:58Z
+                      billing: processed 2026-12-29T03:01:58Z. Its effect is committed.
+                    """);
         }
     }
 

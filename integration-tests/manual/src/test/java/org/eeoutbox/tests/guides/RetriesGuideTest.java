@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class RetriesGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("topics/retries.md", "## Retries", "## Pause a consumer");
+    static final Guide PAGE = new Guide("topics/retries.md", "", "## Parking");
 
     private static Project shop() throws IOException {
         return new Project()

@@ -19,7 +19,17 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.jspecify.annotations.Nullable;
 
-/** One consumer's calls for several events of one tenant, in one transaction. Used once, by one thread. */
+/**
+ * One consumer's calls for several events of one tenant, in one transaction. Used once, by one thread.
+ *
+ * <p>The calls share the request-scoped beans that {@code Tenants.runAs} has used. Each consumer has its own
+ * transaction, so one can be a batch ahead of another. A deadlock with a batch uses no attempt of an idempotent
+ * consumer in the same application.
+ *
+ * <p>A {@code REQUIRES_NEW} method that a call uses does not see the batch's earlier writes. If it waits for their
+ * locks, the batch is rolled back after {@code slow-after}. The same can happen with a write-locked singleton EJB or a
+ * Java lock.
+ */
 final class ConsumerBatch {
 
     private record Selected(BatchMember member, Selection selection) {}

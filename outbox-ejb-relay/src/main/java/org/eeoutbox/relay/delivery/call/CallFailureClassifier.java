@@ -25,7 +25,20 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 
-/** Turns a consumer's exception into a {@link CallVerdict}, such as an outage or a permanent failure. Thread-safe. */
+/**
+ * Turns a consumer's exception into a {@link CallVerdict}, such as an outage or a permanent failure. Thread-safe.
+ *
+ * <p>An outage of the outbox's data source uses no attempt, whatever the consumer throws. That includes a database that
+ * is read-only after a failover, and a full disk, but not a statement that runs out of temporary space.
+ *
+ * <p>If a call loses a connection while the outbox's database responds, the connection may only have been stale, so the
+ * call is repeated once without using an attempt. While another database is down, each attempt therefore makes two
+ * calls. A call in which {@code isLastAttempt()} has returned true is not repeated.
+ *
+ * <p>A failure of {@code OutboxSchedule.cancel}, {@code Inbox.process} or an idempotent bean uses an attempt if the
+ * calling consumer has caused it: by outlasting the idle-transaction timeout, catching an SQL error, or passing an id
+ * that the database rejects. A deadlock, a lock timeout, or a missing table or privilege in those statements uses none.
+ */
 public final class CallFailureClassifier {
 
     private final ConsumerSupport support;

@@ -13,6 +13,8 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 /**
  * The permanent failures and requested waits of one consumer's calls whose events were parked before they had ended. The copy's first
  * delivery reports such a failure instead of making a call. If another node delivers the copy, the consumer is asked again. Thread-safe.
+ *
+ * <p>If such a call succeeds instead, the inbox ignores the copy as a duplicate.
  */
 final class LateFailures {
 

@@ -32,6 +32,14 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
  *
  * <p>After an unclean stop, each call with an event from before the node's start is recorded while it runs. An event that has met two further
  * crashes is called alone. If the JVM dies during that call too, the event fails permanently. Any call that ends clears its event's count.
+ *
+ * <p>A recorded call takes two more transactions, and is not batched. Nodes that were running at the first crash may
+ * each die once before the count begins. A harmless event is quarantined only if three of its calls in a row are
+ * killed, the last one while it runs alone.
+ *
+ * <p>Every node calls a view in memory with the same events, so crashes are not detected for a broker's consumer that
+ * may be one. That is a consumer without an inbox whose channel does not park, and has {@code on-failure=retry} or
+ * {@code commit-strategy=ignore}.
  */
 public final class CrashGuard {
 

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Hanging calls must not stop the node, so each call holds the lock for at most a minute. After a slow exclusive call, no
  * other exclusive call begins for the same time, up to a minute.
+ *
+ * <p>Once other calls have begun beside an exclusive call, a crash is not counted against it.
  */
 final class ExclusiveCalls {
 

@@ -17,6 +17,18 @@ import org.jspecify.annotations.Nullable;
  * Tracks one consumer's failures and slow calls on this node, and derives its {@link ConsumerState}. Each tenant has its own
  * history. If several tenants fail and none succeeds, the outage is assumed to concern all. Guarded by the {@link CallAdmission},
  * whose lock the public methods take.
+ *
+ * <p>This state is held in memory, so a restart can cost a few events one attempt each. A duplicate that the inbox
+ * ignores does not count as a success. A consumer that is diverted repeatedly stays diverted for longer each time.
+ * During a diversion and for some time after it, calls of different consumers or tenants can overlap even with
+ * {@code concurrency=1}.
+ *
+ * <p>Many retries that wait for the circuit breaker also delay the consumer's scheduled and republished events, until a
+ * call succeeds. A tenant's backlog is postponed so that it does not delay other tenants, and resumes at about 100
+ * events a second.
+ *
+ * <p>While the breaker is open, {@code isLastAttempt()} is false. If it was true when a call began, that call's failure
+ * quarantines the event in any case.
  */
 public final class ConsumerIsolation {
 

@@ -37,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  * <p>While the relay is delivering the last few copies, a new event waits for up to a second instead of being parked,
  * so that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event
  * during its call, no copy is made and no further consumer is called.
+ *
+ * <p>Offsets start again in a recreated or mirrored topic. A Kafka record without a sequence therefore counts as a
+ * redelivery only if its timestamp is not later than those of the parked events, and the inbox has its id. Without an
+ * inbox only the timestamp counts.
+ *
+ * <p>Looking for a queue costs each consumer one query per local claim or batch, or else per event.
  */
 public final class ConsumerParking {
 

@@ -51,6 +51,14 @@ import org.eeoutbox.spi.Utf8;
  *   <li>{@code outbox.failure} has a permanent failure, a wait or the mark of a diverted event, as a {@link RecordedFailure}.
  *   <li>{@code outbox.reprocess} and {@code outbox.row} mark an operator's request to reprocess an event.
  * </ul>
+ *
+ * <p>A copy is an ordinary event on a channel such as {@code orders@billing}. It has an id of its own, but consumers,
+ * the inbox and operators use the original's. Consumers of one name share their copies, also across applications on the
+ * same tables.
+ *
+ * <p>With {@code unknown-types=fail}, an event that no method matches is parked for every consumer. If a consumer with
+ * a new name is added for it and the copies are republished, it may get the event once for each copy, and after later
+ * events.
  */
 public final class ParkedCopy {
 

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Until the call returns, its event uses attempts only once the call has exceeded {@code timeout}. Another node may
  * deliver the event before that, also on a local channel.
+ *
+ * <p>MySQL and MariaDB end a lock wait themselves, after {@code innodb_lock_wait_timeout}. Where the batch is not rolled
+ * back, its other events wait for the call, which could otherwise commit writes that the inbox does not know of.
  */
 final class BatchConnection {
 

@@ -12,7 +12,29 @@ import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 
-/** Runs the JTA transactions of {@linkplain InboxBatch batches}. */
+/**
+ * Runs the JTA transactions of {@linkplain InboxBatch batches}.
+ *
+ * <p>A consumer gets its events singly wherever a batch could change the result:
+ *
+ * <ul>
+ *   <li>Without the inbox, its effects could repeat.
+ *   <li>With {@code @Retry}, {@code @Fallback} or a transaction of its own, it could not share the transaction.
+ *   <li>A singleton EJB's write lock could deadlock with the batch's row locks.
+ *   <li>A transactional observer would get detached entities, and the outcome of other calls.
+ *   <li>The calls would share a transaction-scoped bean, or a second JTA unit's persistence context.
+ *   <li>Hibernate's optimistic lock modes, Envers and Hibernate Search act once, at the commit.
+ *   <li>EclipseLink would compare a merged entity with a stale copy in its shared cache. With cache coordination, other
+ *       nodes would not refresh their caches.
+ *   <li>A call that commits or rolls back its connection would end the other calls' transaction too.
+ *   <li>With {@code attempts.max=1}, a call could act on {@code isLastAttempt()} and then be repeated.
+ *   <li>After a call has changed the current tenant, the next would run as the wrong tenant.
+ * </ul>
+ *
+ * <p>Most of these reasons show only during a call. That batch is rolled back without using an attempt, and the
+ * consumer gets its events singly until the next deployment. In that one call, {@code isLastAttempt()} throws. So does
+ * {@code fire}, if an {@code AFTER_FAILURE} or {@code AFTER_COMPLETION} observer would be notified of the rollback.
+ */
 @ApplicationScoped
 @SuppressWarnings("NullAway.Init")
 public class BatchTransactions {

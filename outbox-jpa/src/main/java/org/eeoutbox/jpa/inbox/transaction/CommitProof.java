@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>On PostgreSQL the check runs no statement. On the other databases it costs one statement per transaction with the
  * inbox, and three without.
+ *
+ * <p>The check also notices an error in a {@code BEFORE_COMPLETION} observer whose connection is part of the
+ * transaction.
  */
 public final class CommitProof implements Synchronization {
 

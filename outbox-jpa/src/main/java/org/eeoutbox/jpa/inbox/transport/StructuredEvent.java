@@ -21,7 +21,13 @@ import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 import org.jspecify.annotations.Nullable;
 
-/** A CloudEvent in structured mode: a JSON envelope in the message's body holds the attributes and the data. */
+/**
+ * A CloudEvent in structured mode: a JSON envelope in the message's body holds the attributes and the data.
+ *
+ * <p>The payload is {@code data} or {@code data_base64}, and a {@code ConsumerRecord} gets the attributes as
+ * {@code ce_} headers. A body that is not an envelope fails its delivery. The outbox itself publishes in binary mode,
+ * so a CloudEvent that is the payload of one of its messages arrives whole.
+ */
 public final class StructuredEvent {
 
     private final Object body;

@@ -20,6 +20,9 @@ import org.eeoutbox.operations.AggregateKey;
  * <p>From schema version 5, the operation's audit row identifies the producer's event, so only its direct successor may
  * follow the gap. Other skips show only as a gap in the sequence of the copies, and then the next copy is accepted,
  * whichever event it is.
+ *
+ * <p>There is no audit row after {@code on-quarantine=skip}, or after the audit log's retention. The inbox also accepts the
+ * successor of an event that {@code on-failure=skip} has dropped.
  */
 public record SkippedCopies(Sql sql, OutboxEvent copy) {
 

@@ -30,6 +30,10 @@ import org.eeoutbox.jpa.store.Waiting;
  * <p>Releases of one channel take turns under the lock on its row, so that they commit in the order of the due times. A poll
  * releases one batch. If more are due, the channel's claims release them as they need them, so that no poll takes long.
  * Thread-safe.
+ *
+ * <p>A due event is released even while the broker is unavailable, but not while its channel is paused or a transaction
+ * that cancels it is open. Later events can overtake one whose cancellation is rolled back, or whose node dies during a
+ * slow call.
  */
 public final class ScheduledEvents {
 
