@@ -252,7 +252,7 @@ public final class ConsumerIsolation {
         }
     }
 
-    /** A tenant's history, or null if it has no recent one. Also evicts old histories, since producers can name any number of tenants. */
+    /** Returns how this consumer's recent calls for a tenant went, or null if there were none. Also evicts old histories, since producers can name any number of tenants. */
     @Nullable
     CallHistory find(String tenant) {
         var oldestFirst = histories.values().iterator();

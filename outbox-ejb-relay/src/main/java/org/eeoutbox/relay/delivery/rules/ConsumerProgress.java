@@ -78,7 +78,7 @@ public final class ConsumerProgress {
         }
         counts = counts.after(verdict, decided);
         latest = verdict;
-        // REPEAT and PARK are carried out immediately, and another verdict follows them.
+        // Repeating a call or parking the event happens at once, so neither is a final state for the consumer.
         if (!decided.is(NextAction.Type.REPEAT) && !decided.is(NextAction.Type.PARK)) {
             dueAt = clock.getAsLong() + decided.delay().toNanos();
             ofLatestRun = true;

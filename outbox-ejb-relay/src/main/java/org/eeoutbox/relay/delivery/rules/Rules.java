@@ -97,7 +97,7 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
         return onFailure == OnFailure.PARK ? new Rules(source, OnFailure.RETRY, policy, jitter) : this;
     }
 
-    /** Chooses the action that follows a verdict. Every {@code PARK} action comes from here. */
+    /** Chooses the action that follows a verdict. This includes whether the event is parked. */
     NextAction decide(CallVerdict verdict, AttemptCounts counts) {
         if (verdict instanceof Failure failure) {
             return afterFailure(failure, counts);
