@@ -23,7 +23,13 @@ import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadFormat;
 
-/** Replaces a record's stored payload with what the channel's {@code value.serializer} makes of it. Not thread-safe. */
+/**
+ * Replaces a record's stored payload with what the channel's {@code value.serializer} makes of it. Not thread-safe.
+ *
+ * <p>Apicurio's {@code dereference-schema} defaults to true here, so each Avro schema is registered in one piece. With
+ * false, enums and nested records become artifacts of their own, and version 3.1 of the serializer makes a request for
+ * every event.
+ */
 final class ValueSerializer implements AutoCloseable {
 
     static final String ATTRIBUTE = "value.serializer";

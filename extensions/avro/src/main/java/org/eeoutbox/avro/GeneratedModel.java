@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A generated class, and the classes that its own schema names. Avro's default model loads whichever class a schema names, and
  * therefore needs a JVM-wide list of trusted packages. This one knows all its classes beforehand. Thread-safe.
+ *
+ * <p>Class names in a payload or a header are ignored, so the outbox does not need
+ * {@code org.apache.avro.SERIALIZABLE_PACKAGES}. An application's own code may, since a generated builder consults that
+ * list for an enum's default.
  */
 final class GeneratedModel extends SpecificData {
 

@@ -13,7 +13,12 @@ import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.spi.PayloadFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The format {@code protobuf}. A payload is the message in Protobuf's binary wire format. Thread-safe. */
+/**
+ * The format {@code protobuf}. A payload is the message in Protobuf's binary wire format. Thread-safe.
+ *
+ * <p>Reading rejects what the parser would change or drop: a number that does not fit, an unknown value of a closed
+ * enum, a field of another wire type, and a second value for a singular field or a {@code oneof}.
+ */
 public final class ProtobufFormat implements PayloadFormat {
 
     private final Map<Class<?>, Message> prototypes = new ConcurrentHashMap<>();

@@ -8,7 +8,12 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes and reads the headers that name an event's class below the one that is marked {@link Outboxed}. */
+/**
+ * Writes and reads the headers that name an event's class below the one that is marked {@link Outboxed}.
+ *
+ * <p>{@code outbox_subtype} names the class, such as {@code Barred}, or {@code CardEvent.Barred} if it is nested.
+ * {@code outbox_supertypes} lists the types in between, so that their consumers get the event too.
+ */
 @NullMarked
 public final class Subtypes {
 

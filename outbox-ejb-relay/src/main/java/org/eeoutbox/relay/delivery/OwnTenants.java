@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Lets a tenant store publish only the events of its own tenants. A copy of a database has the original's events, which
  * would otherwise reach brokers and run as the original's tenant, even after the original has cancelled them. The
  * default store needs no such check, since it has events of any tenant by design. Thread-safe.
+ *
+ * <p>If {@code Tenants.storeOf} has thrown for a tenant at every call since the relay started, that tenant's events
+ * wait as {@code wrong-store} too.
  */
 public final class OwnTenants {
 

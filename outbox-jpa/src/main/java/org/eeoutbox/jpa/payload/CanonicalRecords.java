@@ -17,7 +17,12 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a record by its canonical constructor, which Yasson uses only if there is no other. */
+/**
+ * Creates a record by its canonical constructor, which Yasson uses only if there is no other.
+ *
+ * <p>A record with several constructors still needs {@code @JsonbCreator} on the canonical one if it or an enclosing
+ * record uses a JSON-B format, adapter or creator.
+ */
 final class CanonicalRecords {
 
     private CanonicalRecords() {}

@@ -15,7 +15,13 @@ import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 
-/** Checks each event class by its declared types at deployment, and by its first payload. Thread-safe. */
+/**
+ * Checks each event class by its declared types at deployment, and by its first payload. Thread-safe.
+ *
+ * <p>Reading the first payload back calls the class's getters, constructors, setters and adapters once more. A
+ * difference is logged, and the event is still published. A class that is generic or contains an entity is not read
+ * back.
+ */
 public final class ClassChecks {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");

@@ -26,6 +26,9 @@ import org.eeoutbox.spi.EventClasses;
 /**
  * Finds the parts of a consumer's class that JSON-B cannot read, or would read differently from Jackson. A finding can fail the
  * deployment, so it follows only what JSON-B sets, and accepts fields that may be constant or derived.
+ *
+ * <p>The check skips what an adapter, a deserializer or a payload format reads. It accepts Jackson's annotations on an
+ * event that the application itself both writes and reads with JSON-B.
  */
 final class ConsumedClassCheck {
 

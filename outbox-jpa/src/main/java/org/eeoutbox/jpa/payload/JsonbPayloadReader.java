@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads payloads with the application's JSON-B provider. If that is Johnzon, a payload may be in its format or in Yasson's.
  * So the provider that {@link JsonbPayloadWriter} prefers for the class reads it, or else the other one. Thread-safe.
+ *
+ * <p>Without Yasson, a record fails if Johnzon cannot read it, as when a component has a {@code @JsonbProperty}.
  */
 public final class JsonbPayloadReader {
 

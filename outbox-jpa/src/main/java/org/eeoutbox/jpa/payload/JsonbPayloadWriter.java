@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes payloads with the application's JSON-B provider. If that is Johnzon, Yasson writes the events that Johnzon cannot
  * write whole, and the others keep Johnzon's format. Thread-safe.
+ *
+ * <p>Yasson ignores Johnzon's annotations, and would publish a field marked {@code @JohnzonIgnore}. So it is never used
+ * for a class that has them.
+ *
+ * <p>Without Yasson, writing a record fails, as does any class on which Johnzon fails. A {@code JsonNode} in a
+ * container or an {@code Object} property loses its content, with a warning.
  */
 public final class JsonbPayloadWriter {
 

@@ -21,7 +21,14 @@ import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
 import org.jspecify.annotations.Nullable;
 
-/** Reads payloads with one JSON-B provider, and fails rather than return an object that lacks published state. Thread-safe. */
+/**
+ * Reads payloads with one JSON-B provider, and fails rather than return an object that lacks published state. Thread-safe.
+ *
+ * <p>Computed getters are ignored, unless the class also has a field without a getter, which might hold their value.
+ * Marking that field {@code transient} rules this out.
+ *
+ * <p>A payload of zero bytes is not a tombstone, and fails the delivery.
+ */
 final class ProviderReader {
 
     private final Jsonb writer;

@@ -14,6 +14,9 @@ import org.eeoutbox.internal.payload.ValueMismatchException;
 /**
  * Yasson reads 12.5 into an int or a long as 12, and a number that is too large as another number. The walk throws
  * {@link ValueMismatchException} for the first such value.
+ *
+ * <p>A number is not checked if its property has a number format or a converter, or if the consumer's parameter is a
+ * collection.
  */
 final class TruncationSearch extends PayloadWalk {
 

@@ -17,6 +17,17 @@ class ContractsGuideTest {
     @RegisterExtension
     static final Guide PAGE = new Guide("topics/contracts.md");
 
+    private static final String CONTRACT_TEST = """
+            @OutboxTest
+            class ContractTest {
+                @Test
+                void storedEventsStayReadable(TestOutbox outbox) {
+                    OrderPlaced sample = new OrderPlaced(new UUID(0, 1), new BigDecimal("19.99"));
+                    outbox.assertContract(Path.of("outbox-contract.json"), sample);
+                }
+            }
+            """;
+
     private static final Path RECORDED = Guide.CHECKOUT.resolve("examples/quickstart/outbox-contract.json");
     private static final Path RELEASED = Guide.CHECKOUT.resolve("compatibility/data/b5f81a92/quickstart-contract.json");
 
@@ -33,7 +44,7 @@ class ContractsGuideTest {
     }
 
     private Project shop() throws IOException {
-        return new Project().test(inFolder(PAGE.java("class ContractTest")));
+        return new Project().test(inFolder(CONTRACT_TEST));
     }
 
     private Project withRenamedTotal() throws IOException {
@@ -42,7 +53,7 @@ class ContractsGuideTest {
     }
 
     @Test
-    void theSwitchWritesTheFileThatThePageLinksTo() throws Exception {
+    void theSwitchWritesTheQuickstartsFile() throws Exception {
         String command = PAGE.block("sh", "mvn").strip();
         String property = command.substring(command.indexOf("-D") + 2);
         System.setProperty(property, "");

@@ -9,6 +9,48 @@ class TestingGuideTest {
     @RegisterExtension
     static final Guide PAGE = new Guide("topics/test-kit.md");
 
+    private static final String ORDERS_TEST = """
+            package shop;
+
+            import static java.math.BigDecimal.ONE;
+            import static java.math.BigDecimal.TEN;
+            import static org.assertj.core.api.Assertions.assertThat;
+
+            import jakarta.inject.Inject;
+            import org.eeoutbox.testing.junit.OutboxTest;
+            import org.eeoutbox.testing.junit.TestOutbox;
+            import org.junit.jupiter.api.Test;
+
+            @OutboxTest
+            class OrdersTest {
+
+                @Inject
+                Orders orders;
+
+                @Test
+                void billsCommittedOrdersOnly(TestOutbox outbox) {
+                    orders.place(TEN);
+                    outbox.inRolledBackTransaction(() -> orders.place(ONE));
+
+                    outbox.relay();
+
+                    assertThat(outbox.published(OrderPlaced.class)).extracting(OrderPlaced::total).containsExactly(TEN);
+                    assertThat(orders.invoices()).hasSize(1);
+                }
+            }
+            """;
+
+    private static final String PARKING = """
+            provider.respondWith(503);
+            orders.place(TEN);
+            outbox.relay();
+            assertThat(outbox.parked()).hasSize(1);
+
+            provider.respondWith(200);
+            outbox.relay();
+            assertThat(outbox.parked()).isEmpty();
+            """;
+
     @Test
     void theDependencyIsThatOfTheTutorial() {
         assertThat(Guide.read("examples/quickstart/pom.xml"))
@@ -38,7 +80,7 @@ class TestingGuideTest {
                         }
                         """)
                 .test(Tutorial.FAKE_MAIL_PROVIDER)
-                .test(PAGE.java("class OrdersTest"))
+                .test(ORDERS_TEST)
                 .test("""
                         %s
                         class MailerTest {
@@ -57,7 +99,7 @@ class TestingGuideTest {
                                 System.out.println(org.assertj.core.api.Assertions.catchThrowable(outbox::relay));
                             }
                         }
-                        """, PAGE.java("exclude ="), PAGE.java("failChannel"), PAGE.java("parked()"))
+                        """, PAGE.java("exclude ="), PAGE.java("failChannel"), PARKING)
                 .runTests();
 
         output.assertPrinted("""

@@ -18,7 +18,18 @@ import org.eeoutbox.testing.junit.Contract.Consumer;
 import org.eeoutbox.testing.junit.Contract.Event;
 import org.eeoutbox.testing.junit.Contract.Published;
 
-/** Finds the changes since a recorded contract that would lose, misread or repeat events. */
+/**
+ * Finds the changes since a recorded contract that would lose, misread or repeat events.
+ *
+ * <p>All constants of an enum are covered if a sample has the enum as a string or a map's key. With ordinals or a
+ * field's own adapter, only the samples' values are.
+ *
+ * <p>The order of elements is not compared, so a {@code Set} of a class without {@code equals} passes in place of a
+ * {@code List}.
+ *
+ * <p>That an upcaster sets the new fields is checked only until the file records the new version, and not when a class
+ * gets its first version.
+ */
 final class ContractChanges {
 
     private final Contract recorded;
