@@ -12,7 +12,11 @@ import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.jspecify.annotations.Nullable;
 
-/** A classified failure that is safe to log. The provider's exception is its cause unless that quotes a password. */
+/**
+ * A classified failure that is safe to log. The provider's exception is its cause unless that quotes a password.
+ *
+ * <p>IBM MQ's reason codes 2010, 2030, 2031 and 2218 quarantine an event as too large, while 2009 counts as an outage.
+ */
 final class JmsFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

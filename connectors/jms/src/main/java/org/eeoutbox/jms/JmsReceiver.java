@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives an incoming channel's messages. Their acks commit; a nack rolls back, which leaves redelivery and dead letters
  * to the broker. It polls, because servers forbid message listeners. Thread-safe.
+ *
+ * <p>A client that waits for its broker, as with a {@code failover:} URL, counts as not receiving after 30 seconds.
  */
 final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTransaction {
 

@@ -6,7 +6,13 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 
-/** What commits and rolls back the work of a connection factory's sessions. */
+/**
+ * What commits and rolls back the work of a connection factory's sessions.
+ *
+ * <p>The connector uses JTA with a pooled XA factory, and otherwise local transactions. An incoming channel on a pooled factory
+ * without any transactions fails the deployment. If the broker is unavailable at that time, the channel instead receives nothing
+ * and logs OUTBOX-502.
+ */
 enum SessionTransactions {
     /** The JTA transaction, in which the server enlists the session. */
     JTA("JTA"),

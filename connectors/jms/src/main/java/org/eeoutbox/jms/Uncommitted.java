@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The messages that one transaction has received, and the decision when to commit it. A commit acks all of them, so the
  * receiver must stop receiving and wait for the last ack. Not thread-safe.
+ *
+ * <p>Other aggregates overtake a slow call by up to {@code max-unacked} messages, and with a pooled factory for up to half of
+ * {@code transaction-timeout}. A message that is redelivered repeatedly ends its transaction, so that no later message follows it
+ * to the dead-letter queue.
  */
 final class Uncommitted {
 

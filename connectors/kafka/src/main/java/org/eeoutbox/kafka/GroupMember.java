@@ -27,6 +27,12 @@ import org.eeoutbox.internal.support.BrokerReceiver;
  * One Kafka consumer, from joining its group to leaving it. It never runs a subscriber's code, so it keeps polling however long
  * a call takes, and pauses the partitions that are full. A channel without a group takes all partitions. Confined to the
  * polling thread.
+ *
+ * <p>A node that is cut off for {@code session.timeout.ms} begins no further call, since it may have lost its partitions. With
+ * {@code group.protocol=consumer} the broker sets that timeout, and the connector assumes 45 seconds.
+ *
+ * <p>If two nodes have the same {@code group.instance.id}, the older one stops consuming until a restart. With
+ * {@code group.protocol=consumer}, the newer one is refused instead, and keeps trying.
  */
 final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Client {
 

@@ -30,6 +30,8 @@ import org.eeoutbox.spi.broker.SendAbortedException;
  *       itself or one ahead of it.
  *   <li>The successors of a record that {@code send} itself rejects never reach the client.
  * </ul>
+ *
+ * <p>Closing the producer also fails the other events in flight. The relay sends them again, so they may arrive twice.
  */
 final class OrderedProducer {
 

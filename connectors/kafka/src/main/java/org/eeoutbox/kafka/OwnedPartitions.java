@@ -14,7 +14,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** The partitions that a channel owns, and their shares of its 16 MiB. One thread changes it, and any may read. */
+/**
+ * The partitions that a channel owns, and their shares of its 16 MiB. One thread changes it, and any may read.
+ *
+ * <p>A blocked partition is paused before it fills that memory, so the others continue.
+ */
 final class OwnedPartitions {
 
     /** The most that is kept of one poll, apart from its last record. */

@@ -25,6 +25,10 @@ import org.eeoutbox.internal.connector.StatusReporter;
  * Decides where a partition is read if it has no offset, or one that the broker lacks. Kafka's client would move on without
  * telling its caller, so it runs with {@code auto.offset.reset=none}, and the channel's value is applied here. Gaps from
  * compaction and transactions never get here, since their offsets are in range. Confined to the polling thread.
+ *
+ * <p>After an unclean leader election, reading continues where the two logs diverge, even on a node that starts later. The
+ * divergence goes undetected between a nack and the partition's next record, and with kafka-clients 3.9 at an offset that follows
+ * a transaction marker.
  */
 final class Positions {
 

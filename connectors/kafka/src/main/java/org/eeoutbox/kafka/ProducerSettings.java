@@ -15,7 +15,12 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.support.AttributeReader;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
-/** The producer properties of one channel. Immutable; not a record, whose {@code toString} would show passwords. */
+/**
+ * The producer properties of one channel. Immutable; not a record, whose {@code toString} would show passwords.
+ *
+ * <p>Pipelining relies on one request in flight, so {@code max.in.flight.requests.per.connection} is always 1. When the client's
+ * retries are used up, the relay sends the event again with a new producer, which can duplicate it.
+ */
 final class ProducerSettings {
 
     static final String REQUESTS = ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;

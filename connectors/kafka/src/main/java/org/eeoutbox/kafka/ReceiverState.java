@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Decides from the evidence whether a channel receives, and reports that to its status and the log. It does while its topics
  * exist, its group's coordinator answers, and the leader of each of its partitions does. Confined to the polling thread, except
  * for {@link #blocked} and {@link #offsetsTopicMissing}.
+ *
+ * <p>A spare node and a pattern without matches count as receiving. The check needs no further ACL.
  */
 final class ReceiverState {
 

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ids that a channel has seen for its topics, which are the only proof that one was deleted and created again, and the
  * partitions that they had at first. It outlives a consumer. Confined to the polling thread.
+ *
+ * <p>A running channel reads added partitions and a recreated topic from their beginning, also with {@code latest}, which can
+ * repeat records. A node that starts later treats a recreated topic as a new group would.
  */
 final class TopicIds {
 

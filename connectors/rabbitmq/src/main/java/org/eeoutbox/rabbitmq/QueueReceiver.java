@@ -18,7 +18,15 @@ import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.support.ReceiveLoop;
 import org.jspecify.annotations.Nullable;
 
-/** Receives from one queue. The broker pushes its messages, and each ack goes back at once. Thread-safe. */
+/**
+ * Receives from one queue. The broker pushes its messages, and each ack goes back at once. Thread-safe.
+ *
+ * <p>The channel counts as receiving while the broker has its subscription, even as the standby of a single active consumer.
+ * Heartbeats reveal a silent broker within about 45 seconds.
+ *
+ * <p>After a nack with {@code requeue}, the unacked messages are delivered again from memory, in order. The nacked message
+ * returns to the broker only if the receiver holds no other.
+ */
 final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
 
     static final int PREFETCH = 100;

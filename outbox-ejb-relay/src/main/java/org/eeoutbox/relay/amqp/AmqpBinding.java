@@ -14,7 +14,12 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.KnownAttributes;
 
-/** Validates the channels of SmallRye's AMQP 1.0 connector. */
+/**
+ * Validates the channels of SmallRye's AMQP 1.0 connector.
+ *
+ * <p>One rejected message makes that connector (4.33) cancel all of its channels, incoming ones too. The relay therefore gives
+ * each outbox channel a private instance of the connector, and the connection that Reactive Messaging opens stays idle.
+ */
 public final class AmqpBinding implements BrokerBinding {
 
     private static final String ANONYMOUS = "use-anonymous-sender";

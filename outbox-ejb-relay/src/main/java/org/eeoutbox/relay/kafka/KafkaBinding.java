@@ -11,7 +11,12 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.KnownAttributes;
 
-/** Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's. */
+/**
+ * Validates the channels of connectors that take a {@code ProducerRecord}: SmallRye's and Open Liberty's.
+ *
+ * <p>SmallRye's channels get enough {@code max-inflight-messages} for all of the relay's workers, and no tracing, since the relay
+ * traces sends itself. An OAuth login without a JWKS endpoint gets {@code ClientJwtValidator}, so that the WAR needs no jose4j.
+ */
 public final class KafkaBinding implements BrokerBinding {
 
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";

@@ -21,6 +21,9 @@ import org.eeoutbox.spi.broker.TcpProbe;
  * Makes Kafka records in the binary mode of the CloudEvents Kafka binding: the payload as it is, the attributes as
  * headers {@code ce_*} in UTF-8, the media type as {@code content-type}. A tombstone has no body and so no media type.
  * The key is the aggregate's id, so that its events share a partition.
+ *
+ * <p>If the broker rejects a record's timestamp, by default because the node's clock is more than an hour ahead, the channel logs
+ * OUTBOX-223 and uses the broker's time until a restart. SmallRye first retries for up to {@code delivery.timeout.ms}.
  */
 final class KafkaChannel implements BoundChannel {
 

@@ -12,7 +12,14 @@ import org.eeoutbox.spi.broker.ConsumerBinding;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 
-/** Configures the incoming channels of SmallRye's and Open Liberty's Kafka connectors. */
+/**
+ * Configures the incoming channels of SmallRye's and Open Liberty's Kafka connectors.
+ *
+ * <p>For typed consumers, {@code enable.auto.commit=true} is ignored, because it would commit unprocessed events, and a
+ * {@code commit-strategy=ignore} beside it becomes {@code throttled}. The application's keys and maps override the defaults for
+ * polling and shutdown. With those defaults SmallRye queues up to 60 records, whatever their size, and Liberty holds one poll's
+ * records. A rebalance listener that is named after the group is still called beside the outbox's.
+ */
 public final class KafkaConsumerBinding implements ConsumerBinding {
 
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArrayDeserializer";

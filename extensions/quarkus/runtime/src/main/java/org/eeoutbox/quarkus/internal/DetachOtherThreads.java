@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Narayana passes its own table of threads to this hook just before, under the transaction's lock. Removing the other threads here
  * leaves it none to detach. That covers every way to end a transaction, including a commit whose flush fails.
+ *
+ * <p>The hook applies to all of the application's transactions, since any of them may fire an event.
  */
 final class DetachOtherThreads extends CheckedAction {
 
