@@ -18,6 +18,11 @@ import org.jspecify.annotations.NullMarked;
  * of either a parked copy or the producer's own row. A header marks it, since earlier releases drop a column that they
  * do not know when they move a row. Those releases would treat a request as a duplicate, so it has a row format that
  * they do not deliver.
+ *
+ * <p>If the consumer does not park, that channel has no health details, and gets its gauges at a node's next start.
+ * Unless the consumer's {@code order} is {@code ignore}, a request does not overlap with its other calls for that
+ * aggregate. If a consumer without {@code @Idempotent} has no method for the event's type, the request waits as
+ * {@code unknown-type}.
  */
 @NullMarked
 public final class ReprocessRequest {
