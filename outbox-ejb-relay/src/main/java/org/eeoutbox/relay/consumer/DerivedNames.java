@@ -15,7 +15,7 @@ import org.eeoutbox.relay.PendingLogMessage;
  * Finds the Kafka groups, RabbitMQ queues and JMS subscriptions that are named after their consumers, and so change with them.
  *
  * <p>Only an {@code @Idempotent} beside the {@code @Incoming}, or on the class that declares that method, counts for
- * such a name.
+ * such a name, even if the method is overridden. If there is none, the first class name is used.
  */
 record DerivedNames(ConsumerFacts facts, Config config) {
 
