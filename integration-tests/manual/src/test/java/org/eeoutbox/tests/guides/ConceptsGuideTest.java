@@ -9,15 +9,15 @@ import static org.eeoutbox.tests.guides.Tutorial.TOTAL;
 import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
+/** Checks what guide/02-concepts.md explains without code. */
 class ConceptsGuideTest {
-    @RegisterExtension
-    static final Guide PAGE = new Guide("guide/02-concepts.md");
-
     private static Project shop() throws IOException {
         return new Project()
-                .java(PAGE.java("record OrderPlaced"))
+                .java("""
+                        @Outboxed(aggregate = "order", type = "order.placed", channel = "orders")
+                        public record OrderPlaced(@AggregateId UUID orderId, BigDecimal total) {}
+                        """)
                 .java("""
                         @Entity @Table(name = "purchase")
                         public class Order {
@@ -42,9 +42,21 @@ class ConceptsGuideTest {
 
                             public void cancel(UUID id) { em.remove(em.find(Order.class, id.toString())); }
                         }
-                        """, PAGE.java("em.persist(order)"))
-                .java(Tutorial.BILLING, PAGE.java("Invoice.of(event)"))
-                .java(PAGE.java("record OrderCancelled"));
+                        """, """
+                        em.persist(order);
+                        placed.fire(new OrderPlaced(order.getId(), order.getTotal())); // same transaction
+                        """)
+                .java(Tutorial.BILLING, """
+                        @Incoming("orders")
+                        @Idempotent("billing")
+                        public void on(OrderPlaced event) {
+                            em.persist(Invoice.of(event));
+                        }
+                        """)
+                .java("""
+                        record OrderCancelled(UUID orderId, String reason) {} // says what happened
+                        record OrderUpdated(Order entity) {}                  // makes consumers guess, and turns your table into their API
+                        """);
     }
 
     @Test
@@ -57,13 +69,27 @@ class ConceptsGuideTest {
 
             shop.assertRows("SELECT total FROM purchase", "19.99");
             shop.assertRows(INVOICES, "19.99");
-            shop.assertSession(PAGE.block("console", "outboxctl inspect"));
+            shop.assertSession("""
+                        $ outboxctl inspect 7c9e6679-7425-40de-944b-e07fc1f90ae7
+                        order 7c9e6679-7425-40de-944b-e07fc1f90ae7: 1 event in this database
+                          billing: 1 processed
+
+                        #1 order.placed 01a2bfbf-5a58-798e-b262-5d6c4837c35b
+                          published on orders, occurred 2026-12-29T03:01:58Z
+                          billing: processed 2026-12-29T03:01:58Z. Its effect is committed.
+                        """);
         }
     }
 
     @Test
     void aFailedEventIsParkedAndADeclinedOrderIsCancelled() throws Exception {
-        String saga = PAGE.java("InvoiceDeclined");
+        String saga = """
+                        @Incoming("invoices")
+                        @Idempotent("declined-orders")
+                        public void cancel(InvoiceDeclined event) {
+                            orders.cancel(event.orderId());
+                        }
+                        """;
         assertThat(Guide.read("examples/orders/src/main/java/org/eeoutbox/examples/orders/DeclinedOrders.java"))
                 .containsIgnoringWhitespaces(saga);
         Project project = shop().properties("mp.messaging.incoming.invoices.connector=outbox-kafka")

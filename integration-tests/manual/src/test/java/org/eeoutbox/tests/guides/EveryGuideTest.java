@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,17 +20,31 @@ class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
     private static final Map<String, String> ELSEWHERE = Map.of(
-            "topics/tenants/database.md", "integration-tests/servers/tenants WildFlyIT",
-            "topics/scheduling.md", "examples/recipes SchedulingGuideTest",
-            "topics/recipes.md", "examples/recipes RecipePagesTest",
-            "topics/formats.md", "integration-tests/brokers/formats RegistryPageTest",
-            "topics/cdc.md", "outbox-ra/adapter CdcPageTest");
+            "guide/01-getting-started.md",
+            "integration-tests/releases GuideIT",
+            "guide/08-production.md",
+            "integration-tests/releases GuideIT",
+            "topics/quarkus.md",
+            "integration-tests/servers/quarkus QuarkusPageIT",
+            "topics/tenants/database.md",
+            "integration-tests/servers/tenants WildFlyIT",
+            "topics/scheduling.md",
+            "examples/recipes SchedulingGuideTest",
+            "topics/recipes.md",
+            "examples/recipes RecipePagesTest",
+            "topics/formats.md",
+            "integration-tests/brokers/formats RegistryPageTest",
+            "topics/cdc.md",
+            "outbox-ra/adapter CdcPageTest");
 
     /** The overview of the brokers and the rules of JSON have only fragments. Their modules test equivalent code. */
     private static final Set<String> NOT_RUN = Set.of("topics/brokers.md", "topics/json.md");
 
+    /** These set up servers and databases. Tests such as TomeeIT and PgBouncerIT run some of their blocks, but not all. */
+    private static final Set<String> PARTLY_RUN = Set.of("topics/servers.md", "topics/databases.md");
+
     @Test
-    void everyGuideIsRunHereOrByANamedTest() {
+    void everyGuideIsRunHereOrByANamedTest() throws IOException {
         Map<String, Set<Integer>> covered = new HashMap<>();
         for (Class<?> test :
                 ReflectionSupport.findAllClassesInPackage(getClass().getPackageName(), type -> true, name -> true)) {
@@ -38,13 +52,35 @@ class EveryGuideTest {
                     .forEach(guide -> covered.computeIfAbsent(guide.name(), page -> new HashSet<>())
                             .addAll(guide.positions()));
         }
-        String index = Guide.read("docs/README.md");
-        String guides = index.substring(index.indexOf("## Build"), index.indexOf("## Run"));
 
-        assertThat(Pattern.compile("]\\(([^)#]+)").matcher(guides).results().map(link -> link.group(1)))
-                .filteredOn(page -> !ELSEWHERE.containsKey(page) && !NOT_RUN.contains(page))
-                .isNotEmpty()
-                .allSatisfy(page -> assertThat(covered.get(page)).as(page).containsAll(new Guide(page).positions()));
+        for (String folder : List.of("guide", "topics")) {
+            assertThat(pagesIn(folder))
+                    .filteredOn(page ->
+                            !ELSEWHERE.containsKey(page) && !NOT_RUN.contains(page) && !PARTLY_RUN.contains(page))
+                    .isNotEmpty()
+                    .allSatisfy(page -> assertThat(new Guide(page).positions())
+                            .as(page)
+                            .isSubsetOf(covered.getOrDefault(page, Set.of())));
+        }
+    }
+
+    @Test
+    void eachChapterEndsWithALinkToTheNext() throws IOException {
+        List<String> chapters = pagesIn("guide");
+        for (int i = 1; i < chapters.size(); i++) {
+            assertThat(Guide.read("docs/" + chapters.get(i - 1)))
+                    .endsWith("](" + Path.of(chapters.get(i)).getFileName() + ")\n");
+        }
+    }
+
+    private static List<String> pagesIn(String folder) throws IOException {
+        Path docs = Guide.CHECKOUT.resolve("docs");
+        try (Stream<Path> files = Files.walk(docs.resolve(folder))) {
+            return files.map(file -> docs.relativize(file).toString().replace('\\', '/'))
+                    .filter(page -> page.endsWith(".md"))
+                    .sorted()
+                    .toList();
+        }
     }
 
     @Test

@@ -1,0 +1,144 @@
+package org.eeoutbox.tests.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Grows the guide's shop chapter by chapter on the test kit. GuideIT does the same with Maven and real servers. */
+class ShopGuideTest {
+    private static final String ON_A_SERVER = "GuideIT runs it.";
+
+    @RegisterExtension
+    static final Guide PUBLISHING = chapter("03-publishing", "mvn", "curl");
+
+    @RegisterExtension
+    static final Guide CONSUMING = chapter("04-consuming", "mvn", "curl");
+
+    @RegisterExtension
+    static final Guide FAILURES = chapter("05-failures", "touch", "rm mail-down");
+
+    @RegisterExtension
+    static final Guide TESTING = chapter("06-testing", "mvn", "jersey");
+
+    @RegisterExtension
+    static final Guide KAFKA =
+            chapter("07-kafka", "kafka_2.13", "process.roles", "StorageTool", "slf4j", "updateOutboxContract", "curl");
+
+    @RegisterExtension
+    static final Guide MONITORING = chapter("09-monitoring", "/health", "/metrics");
+
+    @RegisterExtension
+    static final Guide REPAIRING = chapter(
+            "10-repairing-events", "total=-25", "EVENT=", "inspect", "total=-1", "outboxctl pause", "outboxctl resume");
+
+    @TempDir
+    Path folder;
+
+    private static Guide chapter(String name, String... blocksOfGuideIt) {
+        Guide page = new Guide("guide/" + name + ".md");
+        for (String text : blocksOfGuideIt) {
+            page.notRun(text, ON_A_SERVER);
+        }
+        return page;
+    }
+
+    /** The samples' paths are relative to the working directory, which is this module's. */
+    private String inFolder(String text) {
+        return text.replaceAll("mail-down|[\\w-]+\\.json", Matcher.quoteReplacement(folder + "/") + "$0");
+    }
+
+    private Project shop() throws IOException {
+        return new Project()
+                .java(PUBLISHING.java("record OrderCancelled"))
+                .java(PUBLISHING.java("class Purchase"))
+                .java(PUBLISHING.java("class Orders"))
+                .java(PUBLISHING.java("class Invoice"))
+                .java(PUBLISHING.java("class Billing"))
+                .test(inFolder(PUBLISHING.java("class ContractTest")))
+                .java(CONSUMING.java("class MailService"))
+                .java(CONSUMING.java("class Mailer"))
+                .properties(CONSUMING.properties("concurrency"))
+                .properties(FAILURES.properties("attempts.max"))
+                .properties(FAILURES.properties("timeout"));
+    }
+
+    @Test
+    void theShopsTestsPassAndCatchARename() throws Exception {
+        Project project = shop().properties(KAFKA.properties("orders-loopback"))
+                .test(Guide.quote("guide/01-getting-started.md", "java", "class BillingTest"))
+                .test(TESTING.java("class OrdersTest"))
+                .test(TESTING.java("class FakeMailService"))
+                .test(TESTING.java("class MailerTest"));
+        System.setProperty("updateOutboxContract", "");
+        try {
+            project.runTests();
+        } finally {
+            System.clearProperty("updateOutboxContract");
+        }
+
+        Project renamed = shop().properties(Tutorial.KAFKA).edit("OrderCancelled", "reason", "cause");
+        Output.assertThrown(inFolder(TESTING.block("text", "breaks its contract")), renamed::runTests);
+    }
+
+    @Test
+    void theIncidentsGoAsPrinted() throws Exception {
+        Project project =
+                shop().java(inFolder(FAILURES.java("class MailService"))).properties(Tutorial.SHORT_DELAYS);
+        try (Application shop = project.deploy()) {
+            shop.startNode();
+            shop.call("Orders", "place", Tutorial.TOTAL);
+            shop.assertPrinted(CONSUMING.block("text", "Mail "));
+
+            Path outage = Files.createFile(folder.resolve("mail-down"));
+            shop.call("Orders", "place", Tutorial.TOTAL);
+            shop.assertPrinted(FAILURES.block("text", "OUTBOX-334"));
+            shop.assertRows("SELECT COUNT(*) FROM invoice", "2");
+            shop.assertPrinted("WARNING OUTBOX-216 …");
+            Files.delete(outage);
+            shop.assertPrinted(FAILURES.block("text", "OUTBOX-362"));
+
+            repairAPoisonEvent(shop);
+
+            shop.call("Orders", "place", Tutorial.TOTAL.negate());
+            shop.outboxctl(REPAIRING.block("sh", "discard").replace("$EVENT", shop.listedId()));
+            shop.assertSession(MONITORING.block("console", "status"));
+            shop.assertRows("SELECT COUNT(*) FROM invoice", "3");
+        }
+    }
+
+    private void repairAPoisonEvent(Application shop) throws Exception {
+        Object order = shop.call("Orders", "place", Tutorial.TOTAL.negate());
+        shop.call("Orders", "cancel", order, "mistake");
+        shop.assertSession(REPAIRING.block("console", "status"));
+        shop.assertSession(REPAIRING.block("console", "find"));
+
+        String id = shop.listedId();
+        shop.outboxctl(inFolder(REPAIRING.block("sh", "show")).replace("$EVENT", id));
+        Files.writeString(
+                folder.resolve("repaired.json"),
+                Files.readString(folder.resolve("event.json")).replace(":-", ":"));
+        String afterSed = REPAIRING.block("sh", "republish").split("\n", 2)[1];
+        shop.outboxctl(inFolder(afterSed).replace("$EVENT", id));
+
+        shop.assertRows("SELECT total FROM invoice WHERE cancelled", "19.99");
+    }
+
+    @Test
+    void anotherServiceNeedsNoneOfTheShopsClasses() throws Exception {
+        Project project = new Project()
+                .without("Orders", "Billing", "Invoice", "OrderPlaced")
+                .java(KAFKA.java("class Shipping"))
+                .properties(KAFKA.properties("shipping.orders"));
+        try (Application shipping = project.deploy()) {
+            shipping.outbox().receive("orders", "order.placed", "{\"orderId\":\"" + Tutorial.ORDER + "\",\"total\":1}");
+
+            assertThat(shipping.printed()).contains("Shipping " + Tutorial.ORDER);
+        }
+    }
+}
