@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For each event that is stored during the drain, on any node, one event is published without counting against the share. So the
  * backlog cannot grow because of the share.
+ *
+ * <p>Every writing transaction counts as load, apart from this node's claims, consumers' calls and transactions with events. On a
+ * local channel the share holds only roughly, since calls go on between the claims.
  */
 @NullMarked
 public final class BacklogPacer {

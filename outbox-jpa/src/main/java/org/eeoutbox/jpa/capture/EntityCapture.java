@@ -16,7 +16,13 @@ import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the events of an ordinary transaction as {@link EventRow} entities. Thread-safe. */
+/**
+ * Writes the events of an ordinary transaction as {@link EventRow} entities. Thread-safe.
+ *
+ * <p>SQL statements are used instead with {@code outbox.capture=sql} or custom table names, for a transaction with a scheduled event
+ * or more than four events, and for events fired during the provider's final flush. They are also used on Hibernate without
+ * outbox-hibernate, and when settings change the mapping (OUTBOX-140).
+ */
 @NullMarked
 final class EntityCapture {
 

@@ -9,6 +9,8 @@ import java.time.Duration;
  * A connection's read timeout ({@code socketTimeout}). When it expires, the driver closes the socket, but the server goes on
  * with the statement and keeps its locks. So {@link Sql} has a statement cancelled shortly before, and work that is known to
  * be slow extends the timeout. Drivers know the value without asking the server.
+ *
+ * <p>For the cancellation, MySQL's driver keeps a timer thread per connection if the URL has {@code socketTimeout} or several hosts.
  */
 public final class ReadTimeout {
 

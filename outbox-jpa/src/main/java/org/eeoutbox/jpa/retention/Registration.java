@@ -20,7 +20,13 @@ import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
 
-/** Records an application's retention rules, and logs where those of others prevail. Thread-safe. */
+/**
+ * Records an application's retention rules, and logs where those of others prevail. Thread-safe.
+ *
+ * <p>A stopped application's periods apply until its rows have expired, or indefinitely if it had no relay. If it kept sequence
+ * counters forever, they stay for about another month. If it had an archive, no history is removed until a deployment has an archive
+ * of the same class for at least the same channels. A counter is kept for the longest period of the applications that use its channel.
+ */
 @NullMarked
 public final class Registration {
 

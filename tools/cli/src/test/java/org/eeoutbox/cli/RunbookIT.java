@@ -36,7 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Each test stages the incident under one heading of the runbook, and must run all its commands in the page's order. */
+/** Each test stages the incident under one heading of the runbook, and must run all its commands in the page's order. The channel
+ * goes to a broker; ConsumerRunbookIT runs the same commands with consumers and parked events. */
 class RunbookIT {
 
     private static ShopDatabase database;
@@ -129,6 +130,7 @@ class RunbookIT {
     @Test
     @DisplayName("Poison event")
     void aRepairedEventIsFollowedByItsSuccessor(@TempDir Path directory) throws IOException, SQLException {
+        leaveOutTheConsumer();
         shop.maxBytes = 5;
         UUID poison = shop.fire("1", "[1,2,3]");
         UUID successor = shop.fire("1", "{}");
@@ -285,6 +287,7 @@ class RunbookIT {
     @Test
     @DisplayName("A consumer keeps asking to wait")
     void aReleaseEndsARequestedWait() throws SQLException {
+        leaveOutTheConsumer();
         shop.requestedWait = Duration.ofHours(1);
         UUID waiting = shop.fire("4711", "{}");
         UUID successor = shop.fire("4711", "{}");
@@ -489,6 +492,13 @@ class RunbookIT {
 
         run("doctor");
         assertThat(shop.published()).containsExactly(before, after);
+    }
+
+    /** Follows the page's advice for an event that is not parked. */
+    private void leaveOutTheConsumer() {
+        List<String> printed = List.copyOf(commands);
+        commands.clear();
+        printed.forEach(command -> commands.add(command.replace(" --consumer billing", "")));
     }
 
     private void publish(int events) throws SQLException {

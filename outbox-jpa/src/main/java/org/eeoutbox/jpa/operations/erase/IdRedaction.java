@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces an aggregate's id in the text of a row that is not its own. Where tenants share ids, {@code 42} in a tenant's row
- * means that tenant's aggregate, and so does {@code globex/42} in any row.
+ * means that tenant's aggregate, and so does {@code globex/42} in any row. An id from before the application had tenants counts as
+ * a tenant's if it begins with that tenant's name and a slash.
  */
 final class IdRedaction {
 
