@@ -85,6 +85,7 @@ class ConsumedClassCheckTest {
             [n] are final | {"n":7} | public static class E { FINAL_FIELD protected E() { n = 0; } public E(long n) { this.n = n; } }
             $P: | {"p":[{"n":7}]} | public record E(List<P> p) {} public static class P { FINAL_FIELD public P(long n) { this.n = n; } }
             @JsonbTypeInfo | {"p":{"n":7}} | public record E(P p) {} public interface P {}
+            $S: | {"p":{"@type":"s","n":7}} | public record E(P p) {} @JsonbTypeInfo(@JsonbSubtype(alias = "s", type = S.class)) public interface P {} public static class S implements P { FINAL_FIELD public S(long n) { this.n = n; } }
             Make the record public | {"n":7} | record E(long n) {}
             Make both public | {"n":7} | static class E { public long n; public E() {} }
             Make both public | {"n":7} | public static class E { public long n; private E() {} }
@@ -95,6 +96,7 @@ class ConsumedClassCheckTest {
     /** Each row has the value of the field n, a payload, and the class E. */
     private static final List<Row> READABLE = rows("""
             7 | {"n":7} | @JsonIgnoreProperties(ignoreUnknown = true) @JsonInclude(JsonInclude.Include.NON_NULL) @JsonPropertyOrder("n") public record E(@JsonProperty("n") @JsonView(E.class) long n) {}
+            7 | {"@type":"e","n":7} | @JsonTypeName("e") @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) public record E(long n) {}
             7 | {"a":7} | public record E(@JsonProperty("a") @JsonbProperty("a") long n) {}
             7 | {"n":7} | public static class E { public long n; @JsonIgnore @JsonbTransient public Runnable r; @JsonIgnore private int cache; }
             7 | {"n":7} | @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class) public record E(long n) {}
