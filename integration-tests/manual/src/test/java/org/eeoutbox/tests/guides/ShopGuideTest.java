@@ -53,6 +53,14 @@ class ShopGuideTest {
         return text.replaceAll("mail-down|[\\w-]+\\.json", Matcher.quoteReplacement(folder + "/") + "$0");
     }
 
+    /** The pages show the status with Kafka, but this test's channel is local. */
+    private static String localStatus(Guide page) {
+        return page.block("console", "status")
+                .replace(
+                        "No parked event is late, blocked or quarantined. Events in the broker are not counted.",
+                        "No event is late, blocked or quarantined.");
+    }
+
     private Project shop() throws IOException {
         return new Project()
                 .java(PUBLISHING.java("record OrderCancelled"))
@@ -107,7 +115,7 @@ class ShopGuideTest {
 
             shop.call("Orders", "place", Tutorial.TOTAL.negate());
             shop.outboxctl(REPAIRING.block("sh", "discard").replace("$EVENT", shop.listedId()));
-            shop.assertSession(MONITORING.block("console", "status"));
+            shop.assertSession(localStatus(MONITORING));
             shop.assertRows("SELECT COUNT(*) FROM invoice", "3");
         }
     }
@@ -115,7 +123,7 @@ class ShopGuideTest {
     private void repairAPoisonEvent(Application shop) throws Exception {
         Object order = shop.call("Orders", "place", Tutorial.TOTAL.negate());
         shop.call("Orders", "cancel", order, "mistake");
-        shop.assertSession(REPAIRING.block("console", "status"));
+        shop.assertSession(localStatus(REPAIRING));
         shop.assertSession(REPAIRING.block("console", "find"));
 
         String id = shop.listedId();
