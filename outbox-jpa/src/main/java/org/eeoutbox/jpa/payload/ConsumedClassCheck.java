@@ -33,7 +33,7 @@ import org.eeoutbox.spi.EventClasses;
 final class ConsumedClassCheck {
 
     private static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
-            + " (Jackson then reads and writes all events, and ignores JSON-B's annotations)";
+            + " (Jackson then reads and writes all events, and ignores @JsonbCreator and @JsonbProperty)";
 
     /** A type argument, with the arguments of the class in which it was written. */
     private record Argument(Type type, Map<Type, Argument> scope) {}
