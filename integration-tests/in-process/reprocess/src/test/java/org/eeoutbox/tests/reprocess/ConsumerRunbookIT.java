@@ -288,16 +288,23 @@ class ConsumerRunbookIT extends Releases {
 
     @Test
     @DisplayName("A secret in a payload")
-    void theSecretIsErasedWithItsParkedCopy() throws SQLException {
+    void theSecretIsErasedAndItsParkedEventTakesEffect(@TempDir Path directory) throws IOException, SQLException {
         start();
         String id = publish("42", POISON);
         awaitRows("outbox_quarantine", 1);
 
         run("pause");
         assertThat(run("find")).contains(id);
-        operator.run("outboxctl discard " + id + " --consumer billing --reason OPS-17 --yes", 0);
-        run("erase", id);
+        Path file = directory.resolve("event.json");
+        String copy = id + " --consumer billing";
+        operator.run("outboxctl show " + copy + " --payload-file '" + file + "'", 0);
+        Files.writeString(file, Files.readString(file).replace("-2", "2"));
+        operator.run("outboxctl repair " + copy + " --payload-file '" + file + "' --reason OPS-17 --yes", 0);
+        operator.run("outboxctl republish " + copy + " --reason OPS-17", 0);
+        String erase = next("outboxctl erase").replace("ID", id);
         run("resume");
+        assertThat(effects("billing")).containsExactly("billing 2");
+        operator.run(erase, 0);
         assertThat(operator.run(next("outboxctl show").replace("ID", id), 1)).contains("no event");
         awaitRows("outbox_published", 0);
     }
