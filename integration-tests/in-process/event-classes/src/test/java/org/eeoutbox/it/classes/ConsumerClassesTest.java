@@ -82,7 +82,7 @@ class ConsumerClassesTest {
 
     @ApplicationScoped
     public static class ForJsonb {
-        public record Orders(Bean lombok, KotlinRecord kotlin) {}
+        public record JsonbOrders(Bean lombok, KotlinRecord kotlin) {}
 
         @Outboxed(aggregate = "order", type = "changed", channel = "changes")
         public sealed interface Changed {
@@ -94,7 +94,7 @@ class ConsumerClassesTest {
         public record Paid(@JsonAlias("key") String id) implements Changed {}
 
         @Incoming("payments")
-        public void on(Orders orders) {}
+        public void on(JsonbOrders orders) {}
 
         @Incoming("changes")
         public void on(Changed change) {}
