@@ -149,6 +149,7 @@ class PrintedAdviceIT {
         Path file = directory.resolve("event.json");
         String commands = String.join(
                         "\n", requireNonNull(RunbookPage.commandsByHeading().get("Poison event")))
+                .replace(" --consumer billing", "") // As the page says for an event that a broker has rejected.
                 .replace(" ID ", " " + poison + " ")
                 .replace("event.json", "'" + file + "'");
         Map<String, String> environment = Map.of(
