@@ -24,6 +24,8 @@ public class WithoutInbox {
                     case "fromJson" ->
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
+                    case "readProblems" ->
+                        JsonbPayloadSerializer.reader().problems((Type) arguments[0], (boolean) arguments[1]);
                     case "compare" -> List.of();
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;
