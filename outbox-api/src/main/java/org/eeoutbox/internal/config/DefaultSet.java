@@ -1,9 +1,13 @@
 package org.eeoutbox.internal.config;
 
 import java.util.Map;
+import org.eclipse.microprofile.config.Config;
 
-/** The defaults that {@code outbox.defaults} selects, where they differ from those of {@link Setting}. A released set never changes. */
-final class DefaultSet {
+/**
+ * What {@code outbox.defaults} selects: the defaults that differ from those of {@link Setting}, and the behaviour that has no
+ * key of its own. No other class compares a set's number. A released set never changes.
+ */
+public final class DefaultSet {
 
     private static final Map<Setting, String> SECOND = Map.of(
             Setting.CONSUMER_ON_FAILURE, "park",
@@ -17,14 +21,60 @@ final class DefaultSet {
     private static final Map<Setting, String> THIRD =
             Map.of(Setting.CONSUMER_ATTEMPTS_MAX, "400", Setting.PAYLOAD_STRICT_CONSUMERS, "true");
 
-    private DefaultSet() {}
+    private final int number;
+
+    private DefaultSet(ConfigReader config) {
+        number = config.get(Setting.DEFAULTS).number();
+    }
+
+    /**
+     * Reads the application's choice.
+     *
+     * @param config the application's configuration
+     * @return the set that it selects
+     */
+    public static DefaultSet of(Config config) {
+        return new DefaultSet(new ConfigReader(config));
+    }
+
+    /**
+     * Sets 1 and 2 store an event whose channel the application only consumes, since another application on the same
+     * tables may publish it.
+     *
+     * @return whether {@code fire} rejects such an event
+     */
+    public boolean rejectsEventsOfConsumedChannels() {
+        return number >= 3;
+    }
+
+    /**
+     * With sets 1 and 2, tests may rely on a bean's {@code @Context} fields staying null.
+     *
+     * @return whether the test kit fills those fields in every bean
+     */
+    public boolean injectsRestContexts() {
+        return number >= 3;
+    }
+
+    /**
+     * Sets 1 to 3 ack a consumer's {@code Message} when the call has succeeded, unless an annotation says otherwise.
+     *
+     * @return whether such a consumer acks it itself, as Reactive Messaging specifies
+     */
+    public boolean acksMessagesManually() {
+        return number >= 4;
+    }
+
+    boolean refusesMistakes() {
+        return number >= 4;
+    }
 
     static String defaultOf(Setting setting, ConfigReader config) {
         String third = THIRD.get(setting);
-        if (third != null && config.get(Setting.DEFAULTS).number() >= 3) {
+        if (third != null && new DefaultSet(config).number >= 3) {
             return third;
         }
         String second = SECOND.get(setting);
-        return second != null && config.get(Setting.DEFAULTS).number() >= 2 ? second : setting.fallback();
+        return second != null && new DefaultSet(config).number >= 2 ? second : setting.fallback();
     }
 }

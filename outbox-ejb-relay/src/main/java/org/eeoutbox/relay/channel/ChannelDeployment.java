@@ -20,6 +20,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.host.FiredClasses;
 import org.eeoutbox.internal.log.LogText;
@@ -227,9 +228,7 @@ public class ChannelDeployment implements UnpublishedChannels {
             return Set.of();
         }
         Set<String> channels = unrelayed();
-        if (!channels.isEmpty()
-                && new ConfigReader(facts.config()).get(Setting.DEFAULTS).number() < 3) {
-            // The released sets store these events, which another application on the same tables may publish.
+        if (!channels.isEmpty() && !DefaultSet.of(facts.config()).rejectsEventsOfConsumedChannels()) {
             channels.removeAll(new ChannelPlanner(facts).onlyConsumed(plan));
         }
         return channels;

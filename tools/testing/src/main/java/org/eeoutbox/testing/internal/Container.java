@@ -24,6 +24,7 @@ import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -110,10 +111,9 @@ public final class Container implements AutoCloseable {
         }
     }
 
-    /** With the older sets of defaults, tests may rely on a bean's {@code @Context} fields staying null. */
     private static RestContexts restContexts(Deployment deployment, Config config) {
         return new RestContexts(type -> deployment.injected().contains(type)
-                || new ConfigReader(config).get(Setting.DEFAULTS).number() >= 3);
+                || DefaultSet.of(config).injectsRestContexts());
     }
 
     private ClassLoader enterClassLoader() {

@@ -157,8 +157,8 @@ class DefaultSetTest {
 
     @Test
     void anUnknownSetIsRefused() {
-        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "4")))
-                .hasMessageContainingAll("'outbox.defaults' is '4'", "from 1 to 3");
+        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "5")))
+                .hasMessageContainingAll("'outbox.defaults' is '5'", "from 1 to 4");
     }
 
     private static Map<String, String> values(Map<String, String> settings) {
