@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 8. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 9. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 class UpgradePagesIT {
@@ -31,7 +31,7 @@ class UpgradePagesIT {
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
-    private static final String NEWEST = "release-9.md";
+    private static final int NEWEST = 10;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
     private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
@@ -55,14 +55,14 @@ class UpgradePagesIT {
 
     @BeforeEach
     void installRelease4() throws IOException, SQLException {
-        install("281f6ca3", "v1", "v2", "v3", "v4", "v5", "roles");
+        install("release-4", "v1", "v2", "v3", "v4", "v5", "roles");
     }
 
-    private static void install(String commit, String... scripts) throws IOException, SQLException {
+    private static void install(String release, String... scripts) throws IOException, SQLException {
         database.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION dba;"
                 + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator FROM dba");
         // A version's script never changes once it is released, but roles.sql does.
-        Path roles = RECORDED.resolve(commit).resolve("postgresql-roles.sql");
+        Path roles = RECORDED.resolve(release).resolve("postgresql-roles.sql");
         for (String script : scripts) {
             database.sql(DBA, Files.readString(script.equals("roles") ? roles : DDL.resolve(script + ".sql")));
         }
@@ -70,14 +70,13 @@ class UpgradePagesIT {
                 "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");
     }
 
-    @Test
-    void everyBlockOfTheNewestPageRuns() throws IOException, SQLException {
-        try (Stream<Path> pages = Files.list(PAGES)) {
-            assertThat(pages.map(page -> page.getFileName().toString()).sorted())
-                    .endsWith(NEWEST);
-        }
-        install("22c2b8da", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "roles");
-        open(NEWEST);
+    @ParameterizedTest
+    @ValueSource(ints = {9, NEWEST})
+    void everyBlockOfTheNewestPagesRuns(int release) throws IOException, SQLException {
+        assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
+        // Release 9 has the same scripts as release 8.
+        install("release-8", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "roles");
+        open("release-" + release + ".md");
         UUID pending = shop.fire("1", "{}");
 
         shop.drain();
@@ -90,7 +89,7 @@ class UpgradePagesIT {
     @Test
     void everyBlockOfThePageOfRelease8Runs() throws IOException, SQLException {
         // Release 7 has the same scripts as release 6.
-        install("fa31292d", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
+        install("release-6", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
         open("release-8.md");
         Answer oldTables = database.outboxctl(OPERATOR, "doctor");
         assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
@@ -111,7 +110,7 @@ class UpgradePagesIT {
 
     @Test
     void everyBlockOfThePageOfRelease7Runs() throws IOException, SQLException {
-        install("fa31292d", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
+        install("release-6", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
         open("release-7.md");
         UUID pending = shop.fire("1", "{}");
 
@@ -137,7 +136,7 @@ class UpgradePagesIT {
 
     @Test
     void everyBlockOfThePageOfRelease6Runs() throws IOException, SQLException {
-        install("b5f81a92", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
+        install("release-5", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
         open("release-6.md");
         UUID pending = shop.fire("1", "{}");
 

@@ -29,7 +29,8 @@ class ContractsGuideTest {
             """;
 
     private static final Path RECORDED = Guide.CHECKOUT.resolve("examples/quickstart/outbox-contract.json");
-    private static final Path RELEASED = Guide.CHECKOUT.resolve("compatibility/data/b5f81a92/quickstart-contract.json");
+    private static final Path RELEASED =
+            Guide.CHECKOUT.resolve("compatibility/data/release-5/quickstart-contract.json");
 
     @TempDir
     Path folder;
@@ -68,7 +69,7 @@ class ContractsGuideTest {
 
     @Test
     void theFileThatRelease6WrotePasses() throws Exception {
-        Files.copy(Guide.CHECKOUT.resolve("compatibility/data/fa31292d/quickstart-contract.json"), contract());
+        Files.copy(Guide.CHECKOUT.resolve("compatibility/data/release-6/quickstart-contract.json"), contract());
 
         shop().runTests();
 

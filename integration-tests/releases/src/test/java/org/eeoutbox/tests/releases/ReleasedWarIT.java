@@ -25,14 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedWarIT {
     /** An example that a release has not changed is recorded only for the earlier one. */
     private static final Map<String, String> UNCHANGED_SINCE =
-            Map.of("b5f81a92/billing", "281f6ca3", "fa31292d/orders", "b5f81a92");
+            Map.of("release-5/billing", "release-4", "release-6/orders", "release-5");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     /** Release 7 has the classes and configuration of release 6. */
     @ParameterizedTest
-    @ValueSource(strings = {"b4be424", "b98b54c4", "281f6ca3", "b5f81a92", "fa31292d", "22c2b8da"})
+    @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
@@ -56,7 +56,7 @@ class ReleasedWarIT {
 
     /** The later releases have the same classes and configuration. */
     @ParameterizedTest
-    @ValueSource(strings = {"b8c7fb19", "22c2b8da"})
+    @ValueSource(strings = {"release-2", "release-8"})
     void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/shop.war"), directory)
                 .withLibrariesOf(GettingStarted.WAR, jar -> true);
@@ -74,7 +74,7 @@ class ReleasedWarIT {
 
     /** Releases 6 and 7 have the classes and configuration of release 5. */
     @ParameterizedTest
-    @ValueSource(strings = {"281f6ca3", "b5f81a92", "22c2b8da"})
+    @ValueSource(strings = {"release-4", "release-5", "release-8"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
         War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/tenants.war"), directory)
                 .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
@@ -106,11 +106,11 @@ class ReleasedWarIT {
                 GettingStarted.CHECKOUT.resolve("compatibility/apps/" + recorded + "/" + name + ".war"), directory);
         switch (release) {
             // Its poms know no starter, and so get nothing that only the starter adds.
-            case "b4be424" ->
+            case "release-1" ->
                 war.withLibrariesOf(
                         GettingStarted.WAR,
                         jar -> !jar.matches("(outbox-starter|outbox-kafka|outbox-connector-support|opentelemetry).*"));
-            case "b98b54c4" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
+            case "release-3" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
             default ->
                 war.withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
                         .withLibrariesOf(

@@ -46,4 +46,11 @@ class RollingUpgradeIT {
             super("22c2b8da", 8);
         }
     }
+
+    @Nested
+    class FromTheNinthRelease extends RollingUpgrade {
+        FromTheNinthRelease() {
+            super("6c926498", 8);
+        }
+    }
 }

@@ -32,8 +32,8 @@ class ContractEvolutionTest {
     private static final String BILLS = OUTGOING + "connector=smallrye-kafka";
     private static final String CARTS = INCOMING + "connector=smallrye-kafka";
     private static final Path FILE = Path.of("src/test/resources/bills-contract.json");
-    private static final Path OF_RELEASE_5 = Path.of("../../compatibility/data/b5f81a92/bills-contract.json");
-    private static final Path OF_RELEASE_6 = Path.of("../../compatibility/data/fa31292d/bills-contract.json");
+    private static final Path OF_RELEASE_5 = Path.of("../../compatibility/data/release-5/bills-contract.json");
+    private static final Path OF_RELEASE_6 = Path.of("../../compatibility/data/release-6/bills-contract.json");
     private static final Object BILL = new Released.Bill("1", "ann", 4200, Released.State.NEW);
     private static final Object CART = new Released.Cart(List.of(new Released.Line(1.5, Released.State.NEW)));
 

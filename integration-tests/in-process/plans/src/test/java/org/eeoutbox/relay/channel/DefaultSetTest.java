@@ -34,7 +34,7 @@ class DefaultSetTest {
 
     @Test
     void withoutTheKeyEveryDefaultIsThatOfRelease8() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/22c2b8da/outbox-api.jar")
+        URL jar = Path.of("../../../compatibility/api/release-8/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();

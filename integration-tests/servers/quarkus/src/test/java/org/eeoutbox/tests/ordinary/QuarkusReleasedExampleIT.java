@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuarkusReleasedExampleIT {
 
     @ParameterizedTest
-    @CsvSource({"d9af9800, 1", "22c2b8da, 3"})
+    @CsvSource({"release-7, 1", "release-8, 3"})
     void anOrderIsBilled(String release, int tests) throws IOException {
         Path example = Checkout.root().resolve("compatibility/apps/" + release + "/quarkus");
 

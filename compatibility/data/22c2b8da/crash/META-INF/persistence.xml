@@ -1,1 +1,0 @@
-../../../d9af9800/outages/META-INF/persistence.xml

@@ -1,1 +1,0 @@
-../d9af9800/moved.sed

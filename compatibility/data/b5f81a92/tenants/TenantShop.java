@@ -1,1 +1,0 @@
-../../281f6ca3/tenants/TenantShop.java

@@ -1,1 +1,0 @@
-../b8c7fb19/Release.java

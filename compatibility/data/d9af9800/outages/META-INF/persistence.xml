@@ -1,1 +1,0 @@
-../../../fa31292d/pauses/META-INF/persistence.xml

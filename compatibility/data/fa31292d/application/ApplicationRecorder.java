@@ -1,1 +1,0 @@
-../../b98b54c4/application/ApplicationRecorder.java

@@ -1,0 +1,1 @@
+../../release-4/tenants/TenantRecorder.java

@@ -1,0 +1,1 @@
+../../release-3/application/Shop.java

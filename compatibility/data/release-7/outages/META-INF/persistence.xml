@@ -1,0 +1,1 @@
+../../../release-6/pauses/META-INF/persistence.xml

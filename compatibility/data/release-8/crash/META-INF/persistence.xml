@@ -1,0 +1,1 @@
+../../../release-7/outages/META-INF/persistence.xml

@@ -1,0 +1,1 @@
+../release-7/moved.sed
