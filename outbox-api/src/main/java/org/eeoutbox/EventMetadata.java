@@ -232,8 +232,11 @@ public interface EventMetadata {
 
     /**
      * Tells whether the event is quarantined, skipped or nacked if this call fails. A consumer can then record the failure, in a
-     * transaction of its own, before it throws. Once this has returned {@code true}, a lost connection or a deadlock no longer
-     * earns the call a free repeat. An outage of the outbox's own database still uses no attempt.
+     * transaction of its own, before it throws.
+     *
+     * <p>A call that fails with a lost connection or a deadlock may be repeated without using an attempt. That does not happen
+     * once this method has returned {@code true}, since the consumer may already have recorded the failure as final.
+     * An outage of the outbox's own database still uses no attempt.
      *
      * @return {@code false} if the event would be retried or parked; a {@link PermanentFailureException} can end the attempts
      *     earlier

@@ -28,6 +28,7 @@ import java.lang.annotation.Target;
  * service.
  *
  * <p><b>A typed consumer</b>, as above, needs no parameter for the id: the outbox calls it and acks after the commit.
+ * It may return a {@code CompletionStage}, which on an application server must be complete when the method returns.
  * Methods that take different event types may share a name. To call one from your own code, give it an
  * {@link EventMetadata} parameter.
  *
@@ -46,7 +47,8 @@ import java.lang.annotation.Target;
  * {@code reject} throws an {@link OutboxOrderException}, and {@code reject-late} does so only for an event that arrives
  * after a later one.
  *
- * <p><b>Acknowledgment.</b> An {@code @Incoming} method either has a payload as its parameter and returns nothing; the
+ * <p><b>Acknowledgment.</b> An {@code @Incoming} method that is not a typed consumer
+ * either has a payload as its parameter and returns nothing; the
  * connector acknowledges when it has returned, which is after the commit. Or it has a {@code Message} and returns a
  * {@code CompletionStage}, which must be complete when the method returns, since nothing that happens later is part of
  * the transaction; the outbox acks the message after the commit. If the method throws, returns a failed stage or nacks the

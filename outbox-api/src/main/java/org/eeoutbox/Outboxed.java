@@ -86,8 +86,8 @@ public @interface Outboxed {
     boolean ordered() default true;
 
     /**
-     * The Reactive Messaging channel through which the event leaves, configured as
-     * {@code mp.messaging.outgoing.<channel>.*}.
+     * The event's channel. With a connector, configured as {@code mp.messaging.outgoing.<channel>.*}, it publishes to a
+     * broker. Without one it is local: the outbox calls the application's own {@code @Incoming} methods.
      *
      * @return a channel name, or empty (the default) for the one that {@code outbox.default-channel} names
      */

@@ -14,6 +14,7 @@
  *       the built-in implementation.
  *   <li>{@link org.eeoutbox.spi.FailureClassifier} decides whether the event or the channel caused a failed send.
  *   <li>{@link org.eeoutbox.spi.PublishedArchive} receives published events before retention deletes them.
+ *   <li>{@link org.eeoutbox.spi.Tenants} names the tenant that fires an event, and runs its consumers as that tenant.
  * </ul>
  *
  * <p>A {@link org.eeoutbox.spi.PayloadFormat} serves some classes or channels only, and is registered as a service.

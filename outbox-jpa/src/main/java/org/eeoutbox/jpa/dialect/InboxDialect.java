@@ -30,10 +30,13 @@ public interface InboxDialect {
     /** Whether an event is new and, if so, the highest sequence of its aggregate before it. */
     record Receipt(boolean isNew, OptionalLong before) {}
 
-    /** Something that a transaction has, and that is asked for later. */
+    /**
+     * Detects that a consumer's call has ended the database transaction behind JTA's back. The mark, such as a savepoint or
+     * the transaction's id, is taken before the call and checked after it.
+     */
     interface TransactionMark {
 
-        /** May be asked repeatedly, on the connection of the transaction. */
+        /** Whether the mark is still there. Call it on the marked transaction's connection, as often as needed. */
         boolean remains(CallerSql sql);
     }
 
