@@ -62,9 +62,10 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- Kafka's client brings 1.11.2, which has CVE-2026-106451. -->
-      <groupId>at.yawk.lz4</groupId>
-      <artifactId>lz4-java</artifactId>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-lz4-alignment</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -87,7 +87,7 @@ class PublishedArtifactsIT {
 
     @Test
     void everyFileIsSigned() throws IOException {
-        assertThat(deployed("pom|jar|rar"))
+        assertThat(deployed("pom|module|jar|rar"))
                 .isNotEmpty()
                 .allSatisfy(file -> assertThat(gpg("--verify", file + ".asc", file.toString()))
                         .contains("release@example.org"));
@@ -121,6 +121,13 @@ class PublishedArtifactsIT {
     }
 
     @Test
+    void thePomBesideGradlesMetadataRefersToIt() throws IOException {
+        Path pom = Path.of(deployed("module").get(0).toString().replace(".module", ".pom"));
+
+        assertThat(pom).content().contains("do_not_remove: published-with-gradle-metadata");
+    }
+
+    @Test
     void aReleaseWithoutItsPropertiesNamesThem() {
         assertThatThrownBy(() -> installed.run(directory.resolve("clone"), "validate", "-Prelease", "-N"))
                 .hasMessageContainingAll("-Drelease.url", "-Drelease.scm.connection", "-Drelease.developer.name");
@@ -139,8 +146,7 @@ class PublishedArtifactsIT {
                 .filteredOn(module -> !module.endsWith("-parent"))
                 .containsExactlyInAnyOrderElementsOf(bom);
         assertThat(bom)
-                .filteredOn(module ->
-                        !List.of("outbox-bom", "outbox-netty-alignment").contains(module))
+                .filteredOn(module -> !module.equals("outbox-bom") && !module.endsWith("-alignment"))
                 .allSatisfy(module -> assertThat(group.resolve(module).resolve(VERSION))
                         .isDirectoryContaining("glob:**-sources.jar")
                         .isDirectoryContaining("glob:**-javadoc.jar"));
