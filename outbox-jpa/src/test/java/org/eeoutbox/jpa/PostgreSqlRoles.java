@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.Postgres;
 
 /** The roles of the script roles.sql, so that tests see whether each part of the outbox gets by with its own. */
 public final class PostgreSqlRoles {
@@ -19,9 +19,9 @@ public final class PostgreSqlRoles {
     private PostgreSqlRoles() {}
 
     /** Runs the script, which two sessions cannot do at once, and connects as one of the roles. The tables must be there. */
-    public static synchronized DataSource as(String role, EmbeddedPostgres postgres) {
+    public static synchronized DataSource as(String role, Postgres postgres) {
         try (InputStream script = PostgreSqlRoles.class.getResourceAsStream(SCRIPT);
-                Connection owner = postgres.getPostgresDatabase().getConnection();
+                Connection owner = postgres.dataSource().getConnection();
                 Statement statement = owner.createStatement()) {
             statement.execute(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -29,6 +29,6 @@ public final class PostgreSqlRoles {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
-        return postgres.getDatabase("postgres", "postgres", Map.of("options", "-c role=" + role));
+        return postgres.dataSource("postgres", "postgres", Map.of("options", "-c role=" + role));
     }
 }

@@ -3,15 +3,13 @@ package org.eeoutbox.jpa;
 import static org.eeoutbox.jpa.DatabaseServer.execute;
 import static org.eeoutbox.jpa.DatabaseServer.strings;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
+import org.eeoutbox.lab.Postgres;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.postgresql.ds.PGConnectionPoolDataSource;
 
@@ -22,34 +20,26 @@ public final class PostgreSqlServer implements DatabaseServer {
 
     private static final String DATABASE = "postgres";
 
-    private final EmbeddedPostgres postgres;
+    private final Postgres postgres;
     private final Set<String> users = new HashSet<>();
     private final Map<String, JdbcConnectionPool> pools = new ConcurrentHashMap<>();
     private boolean pooled;
 
-    private PostgreSqlServer(EmbeddedPostgres postgres) {
+    private PostgreSqlServer(Postgres postgres) {
         this.postgres = postgres;
     }
 
     /** Starts a server with settings such as {@code autovacuum=off}. */
     public static PostgreSqlServer start(String... settings) {
-        EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(1));
-        for (String setting : settings) {
-            String[] parts = setting.split("=", 2);
-            builder.setServerConfig(parts[0], parts[1]);
-        }
-        try {
-            PostgreSqlServer server = new PostgreSqlServer(builder.start());
-            // Tests watch other users' sessions through the owner's connections.
-            execute(
-                    server.superuser(),
-                    "CREATE ROLE " + OWNER + " LOGIN CREATEROLE IN ROLE pg_read_all_stats",
-                    "ALTER DATABASE " + DATABASE + " OWNER TO " + OWNER);
-            server.reset();
-            return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+
+        PostgreSqlServer server = new PostgreSqlServer(Postgres.startNonDurable(settings));
+        // Tests watch other users' sessions through the owner's connections.
+        execute(
+                server.superuser(),
+                "CREATE ROLE " + OWNER + " LOGIN CREATEROLE IN ROLE pg_read_all_stats",
+                "ALTER DATABASE " + DATABASE + " OWNER TO " + OWNER);
+        server.reset();
+        return server;
     }
 
     /**
@@ -63,13 +53,13 @@ public final class PostgreSqlServer implements DatabaseServer {
     }
 
     /** For other databases, users and connection properties. */
-    public EmbeddedPostgres embedded() {
+    public Postgres embedded() {
         return postgres;
     }
 
     @Override
     public DataSource superuser() {
-        return pooled ? connect("postgres", Duration.ZERO) : postgres.getPostgresDatabase();
+        return pooled ? connect("postgres", Duration.ZERO) : postgres.dataSource();
     }
 
     @Override
@@ -102,11 +92,11 @@ public final class PostgreSqlServer implements DatabaseServer {
     }
 
     private DataSource connect(String user, Duration readTimeout) {
-        String url = postgres.getJdbcUrl(user, DATABASE) + "&socketTimeout=" + readTimeout.toSeconds();
+        String url = postgres.jdbcUrl(user, DATABASE) + "&socketTimeout=" + readTimeout.toSeconds();
         if (pooled) {
             return pools.computeIfAbsent(url, PostgreSqlServer::pool);
         }
-        return postgres.getDatabase(user, DATABASE, Map.of("socketTimeout", Long.toString(readTimeout.toSeconds())));
+        return postgres.dataSource(user, DATABASE, Map.of("socketTimeout", Long.toString(readTimeout.toSeconds())));
     }
 
     private static JdbcConnectionPool pool(String url) {
@@ -135,10 +125,6 @@ public final class PostgreSqlServer implements DatabaseServer {
     @Override
     public void close() {
         closePools();
-        try {
-            postgres.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        postgres.close();
     }
 }

@@ -46,6 +46,20 @@ public final class Postgres implements DatabaseServer {
     }
 
     /**
+     * Starts a server whose commits do not wait for the disk, for tests that do not crash it.
+     *
+     * @param settings server parameters, such as {@code autovacuum=off}
+     */
+    public static Postgres startNonDurable(String... settings) {
+        Builder builder = builder().fsync(false).config("synchronous_commit", "off");
+        for (String setting : settings) {
+            String[] parts = setting.split("=", 2);
+            builder.config(parts[0], parts[1]);
+        }
+        return builder.start();
+    }
+
+    /**
      * The way to a server that differs from the defaults.
      *
      * @return a new builder
@@ -101,6 +115,21 @@ public final class Postgres implements DatabaseServer {
         source.setUser(user());
         source.setPassword(password());
         return source;
+    }
+
+    /** An unpooled data source for any user and database. */
+    public DataSource dataSource(String user, String database) {
+        return dataSource(user, database, Map.of());
+    }
+
+    /** An unpooled data source for any user and database, with properties of the JDBC driver. */
+    public DataSource dataSource(String user, String database, Map<String, String> properties) {
+        return server.getDatabase(user, database, properties);
+    }
+
+    /** A database's URL, whose query names the user. */
+    public String jdbcUrl(String user, String database) {
+        return server.getJdbcUrl(user, database);
     }
 
     /** A source of physical connections, for a pool. */
@@ -210,6 +239,7 @@ public final class Postgres implements DatabaseServer {
         private int port;
 
         private Builder() {
+            config.put("listen_addresses", "127.0.0.1");
             config.put("fsync", "on");
             // The library's own default is off, with which a commit returns before its log is written.
             config.put("synchronous_commit", "on");

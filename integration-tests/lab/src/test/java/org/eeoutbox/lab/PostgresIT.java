@@ -41,6 +41,15 @@ class PostgresIT {
     }
 
     @Test
+    void aNonDurableServerTakesParametersAndListensOnlyOnLoopback() throws SQLException {
+        try (Postgres postgres = Postgres.startNonDurable("autovacuum=off")) {
+            assertThat(ask(postgres, "show fsync")).isEqualTo("off");
+            assertThat(ask(postgres, "show autovacuum")).isEqualTo("off");
+            assertThat(ask(postgres, "show listen_addresses")).isEqualTo("127.0.0.1");
+        }
+    }
+
+    @Test
     void comesBackFromACrashAsItWas() throws SQLException {
         try (Postgres postgres =
                 Postgres.builder().config("wal_level", "logical").start()) {

@@ -3,8 +3,6 @@ package org.eeoutbox.jpa.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,6 +19,7 @@ import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,13 +27,13 @@ import org.junit.jupiter.api.Test;
 /** What an application does in the database, with the rights that it is given for that and no others. */
 class PostgreSqlCaptureIT {
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
     private static Schema schema;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        DataSource owner = postgres.getPostgresDatabase();
+    static void start() {
+        postgres = Postgres.startNonDurable();
+        DataSource owner = postgres.dataSource();
         new JdbcOutboxStore(owner, new Schema(owner, Schema.Mode.CREATE, TableNames.DEFAULT), 8, true)
                 .open(Set.of("orders"));
         schema = new Schema(
@@ -42,7 +41,7 @@ class PostgreSqlCaptureIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
@@ -58,7 +57,7 @@ class PostgreSqlCaptureIT {
             assertThatThrownBy(() -> sql.query("SELECT payload FROM outbox_event"))
                     .hasMessageContaining("permission denied");
         }
-        try (Connection owner = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection owner = postgres.dataSource().getConnection()) {
             assertThat(new TransactionSql.ByConnection(owner)
                             .query("SELECT (SELECT COUNT(*) FROM outbox_event), (SELECT COUNT(*) FROM outbox_waiting)"))
                     .containsExactly(new Object[] {4L, 1L});
@@ -87,7 +86,7 @@ class PostgreSqlCaptureIT {
         assertThatThrownBy(() -> schema.requireShards(Set.of("orders"), 16, relay))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining("outbox.shards is 16");
-        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection connection = postgres.dataSource().getConnection()) {
             TransactionSql owner = new TransactionSql.ByConnection(connection);
             owner.update("INSERT INTO outbox_channel (channel, shards, paused_since) VALUES ('drained', 8, now())");
             schema.requireShards(Set.of("drained"), 16, relay);

@@ -2,8 +2,6 @@ package org.eeoutbox.jpa.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,15 +19,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PostgreSqlEntityIT extends EntityContract {
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
+    static void start() {
+        postgres = Postgres.startNonDurable();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
@@ -40,7 +39,7 @@ class PostgreSqlEntityIT extends EntityContract {
 
     @Override
     DataSource owner() {
-        return postgres.getPostgresDatabase();
+        return postgres.dataSource();
     }
 
     @Override

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.eeoutbox.jpa.capture.GenerationContract.event;
 import static org.eeoutbox.jpa.capture.GenerationContract.message;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.persistence.EntityManager;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -29,6 +27,7 @@ import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.lab.Postgres;
 import org.hibernate.Session;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,17 +41,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The entity's INSERT that draws the sequence, among other writers and when things go wrong. The unit batches its writes. */
 class PostgreSqlEntityWritersIT {
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
     private static DataSource owner;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        owner = postgres.getPostgresDatabase();
+    static void start() {
+        postgres = Postgres.startNonDurable();
+        owner = postgres.dataSource();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 

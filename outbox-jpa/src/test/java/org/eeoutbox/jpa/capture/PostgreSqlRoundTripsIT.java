@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.jpa.capture.GenerationContract.event;
 import static org.eeoutbox.jpa.capture.GenerationContract.message;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,6 +20,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.Postgres;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -53,7 +52,7 @@ class PostgreSqlRoundTripsIT {
             "hibernate.jdbc.batch_size", "0",
             "hibernate.order_inserts", "false");
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
     private static Schema schema;
 
     private final List<String> fired = new ArrayList<>();
@@ -87,20 +86,20 @@ class PostgreSqlRoundTripsIT {
     }
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.start();
-        schema = new Schema(postgres.getPostgresDatabase(), Schema.Mode.CREATE, TableNames.DEFAULT);
+    static void start() {
+        postgres = Postgres.startNonDurable();
+        schema = new Schema(postgres.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
     @AfterEach
     void clear() throws SQLException {
         pooled.close();
-        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection connection = postgres.dataSource().getConnection()) {
             Sql.verbatim(connection).execute("DELETE FROM outbox_event; DELETE FROM outbox_aggregate");
         }
     }
@@ -160,7 +159,7 @@ class PostgreSqlRoundTripsIT {
                         .isEqualTo(events.length() > 4 ? 0 : ROUNDS * events.length());
             }
         }
-        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection connection = postgres.dataSource().getConnection()) {
             assertThat(Sql.verbatim(connection)
                             .strings("SELECT concat(id, aggregateid, sequence) FROM outbox_event ORDER BY position"))
                     .isEqualTo(fired);
@@ -186,10 +185,10 @@ class PostgreSqlRoundTripsIT {
 
     private DataSource oneConnection(String driver) throws SQLException {
         PGConnectionPoolDataSource source = new PGConnectionPoolDataSource();
-        source.setUrl(postgres.getJdbcUrl("postgres", "postgres") + "&socketFactory=" + CountingSockets.class.getName()
+        source.setUrl(postgres.jdbcUrl("postgres", "postgres") + "&socketFactory=" + CountingSockets.class.getName()
                 + driver);
         pooled = source.getPooledConnection();
-        DataSource plain = postgres.getPostgresDatabase();
+        DataSource plain = postgres.dataSource();
         return (DataSource) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {DataSource.class},

@@ -37,7 +37,7 @@ class PostgreSqlRouteIT extends RouteContract {
 
     @Override
     DataSource tenant() {
-        return postgres.embedded().getDatabase("postgres", "acme");
+        return postgres.embedded().dataSource("postgres", "acme");
     }
 
     @Override

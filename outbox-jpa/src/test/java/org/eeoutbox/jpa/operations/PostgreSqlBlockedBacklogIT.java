@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.jpa.operations.LongQueueContract.A;
 import static org.eeoutbox.jpa.operations.LongQueueContract.WHY;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.util.HashMap;
 import java.util.Map;
 import javax.sql.DataSource;
@@ -12,6 +11,7 @@ import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
@@ -28,8 +28,8 @@ class PostgreSqlBlockedBacklogIT {
 
     @Test
     void republishReleasesAllInOrderWhileUnrelatedEventsFlowAndEraseRemovesThem() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
-            OutboxTables tables = new OutboxTables(postgres.getPostgresDatabase());
+        try (Postgres postgres = Postgres.startNonDurable()) {
+            OutboxTables tables = new OutboxTables(postgres.dataSource());
             Event poison = tables.quarantined(Event.of("a", 1), "kind", "error");
             tables.block(poison, 0, true);
             tables.execute("INSERT INTO outbox_waiting (channel, shard, position, id, aggregatetype, aggregateid, type,"
@@ -37,7 +37,8 @@ class PostgreSqlBlockedBacklogIT {
                     + " SELECT channel, shard, n, gen_random_uuid(), aggregatetype, aggregateid, type, 1, n, content_type,"
                     + " CAST(repeat('x', 200) AS bytea), occurred_at, 'blocked'"
                     + " FROM outbox_quarantine, generate_series(2, " + LAST + ") n");
-            DataSource limited = postgres.getPostgresDatabase(Map.of("options", "-c transaction_timeout=2s"));
+            DataSource limited =
+                    postgres.dataSource("postgres", "postgres", Map.of("options", "-c transaction_timeout=2s"));
             Schema schema = new Schema(limited, Schema.Mode.VALIDATE, TableNames.DEFAULT);
             OutboxOperations operations = new OperationsDatabase(limited, schema).as("alice");
             OutboxStore relay = new JdbcOutboxStore(limited, schema, 8, true).forOneThread();

@@ -3,8 +3,6 @@ package org.eeoutbox.jpa.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,6 +26,7 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -48,18 +47,17 @@ class PostgreSqlHistoryIndexesIT {
     private static final Duration YEAR = Duration.ofDays(365);
 
     @AutoClose
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     @AutoClose
     private final ReleasedStore previousRelease = new ReleasedStore("b8c7fb19");
 
-    private final DataSource owner = postgres.getPostgresDatabase();
+    private final DataSource owner = postgres.dataSource();
     private TableNames names = TableNames.DEFAULT;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres =
-                EmbeddedPostgres.builder().setServerConfig("autovacuum", "off").start();
+    static void start() {
+        postgres = Postgres.startNonDurable("autovacuum=off");
     }
 
     @BeforeEach

@@ -3,8 +3,6 @@ package org.eeoutbox.jpa.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,6 +18,7 @@ import org.eeoutbox.jpa.PostgreSqlRoles;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,20 +31,18 @@ class PostgreSqlReadEventsIT {
     private static final String DROP_SLOT =
             "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = 'reader'";
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     /** With the rights that the relay has, and no others. */
     private static DataSource relay;
 
     @BeforeAll
-    static void start() throws IOException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .start();
+    static void start() {
+        postgres = Postgres.startNonDurable("wal_level=logical");
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
@@ -56,7 +53,7 @@ class PostgreSqlReadEventsIT {
         execute("CREATE SCHEMA public");
         execute("GRANT USAGE ON SCHEMA public TO PUBLIC");
         execute("DROP PUBLICATION IF EXISTS dbz_publication");
-        new Schema(postgres.getPostgresDatabase(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        new Schema(postgres.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         relay = PostgreSqlRoles.as("outbox_relay", postgres);
         execute("CREATE PUBLICATION dbz_publication FOR TABLE outbox_event WITH (publish = 'insert')");
         execute(SLOT);
@@ -93,7 +90,7 @@ class PostgreSqlReadEventsIT {
         Duration day = Duration.ofDays(1);
         Application other =
                 new Application("a", Set.of("orders"), new RetentionPeriods(day, day, day), List.of(), "", true);
-        new Registration(other, Optional.of(postgres.getPostgresDatabase()), schema()).renew();
+        new Registration(other, Optional.of(postgres.dataSource()), schema()).renew();
         ReadEvents node = node(Duration.ZERO);
         node.open();
         insert(1, 3);
@@ -108,7 +105,7 @@ class PostgreSqlReadEventsIT {
     void anEventThatCommitsLateStaysUntilItIsRead() throws SQLException {
         ReadEvents node = node(Duration.ZERO);
         node.open();
-        try (Connection late = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection late = postgres.dataSource().getConnection()) {
             late.setAutoCommit(false);
             late.setSavepoint();
             insert(late, 1, 1);
@@ -404,7 +401,7 @@ class PostgreSqlReadEventsIT {
     }
 
     private static void insert(int from, int to) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+        try (Connection connection = postgres.dataSource().getConnection()) {
             insert(connection, from, to);
         }
     }
@@ -426,14 +423,14 @@ class PostgreSqlReadEventsIT {
     }
 
     private static void execute(String sql) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
     private static List<String> texts(String sql) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {
             List<String> texts = new ArrayList<>();

@@ -87,8 +87,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     @Test
     void aPoolOfAnotherIsolationLevelIsRefused() {
         DataSource strict = postgres.embedded()
-                .getDatabase(
-                        "postgres", "postgres", Map.of("options", "-c default_transaction_isolation=serializable"));
+                .dataSource("postgres", "postgres", Map.of("options", "-c default_transaction_isolation=serializable"));
         OutboxStore store = new JdbcOutboxStore(strict, schema(), 8, true);
         assertThatThrownBy(() -> store.open(Set.of("orders")))
                 .isInstanceOf(OutboxConfigurationException.class)
@@ -128,14 +127,14 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
                 postgres.superuser(),
                 "CREATE ROLE visitor LOGIN",
                 "GRANT USAGE ON SCHEMA \"" + schema + "\" TO visitor");
-        return postgres.embedded().getDatabase("visitor", "postgres");
+        return postgres.embedded().dataSource("visitor", "postgres");
     }
 
     /** A dump that was restored says the same of its age. */
     @Test
     void aCopyOfTheOutboxIsAnotherOne() throws SQLException {
         DatabaseServer.execute(postgres.superuser(), "CREATE DATABASE copied");
-        DataSource copy = postgres.embedded().getDatabase("postgres", "copied");
+        DataSource copy = postgres.embedded().dataSource("postgres", "copied");
         new Schema(copy, Schema.Mode.CREATE, names()).dialect();
         String made =
                 texts("SELECT applied_at FROM outbox_schema WHERE version = 1").get(0);
@@ -174,7 +173,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
         }
         StallingSockets.reset();
         PGSimpleDataSource stalling = new PGSimpleDataSource();
-        stalling.setUrl(postgres.embedded().getJdbcUrl("postgres", "postgres"));
+        stalling.setUrl(postgres.embedded().jdbcUrl("postgres", "postgres"));
         stalling.setSocketFactory(StallingSockets.class.getName());
         OutboxStore frozen = new JdbcOutboxStore(stalling, schema(), 8, true);
         Limits large = new Limits(100, 1 << 30, Duration.ofSeconds(1));

@@ -2,7 +2,6 @@ package org.eeoutbox.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.UUID;
@@ -10,6 +9,7 @@ import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.Test;
 
 class EraseCommandIT {
@@ -18,10 +18,10 @@ class EraseCommandIT {
 
     @Test
     void erasesAnEventAndAnAggregateOfAChannelThatNoRelayHasServed() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-                Connection connection = postgres.getPostgresDatabase().getConnection()) {
-            url = postgres.getJdbcUrl("postgres", "postgres");
-            new Schema(postgres.getPostgresDatabase(), Schema.Mode.CREATE, new TableNames(null, "shop_")).dialect();
+        try (Postgres postgres = Postgres.startNonDurable();
+                Connection connection = postgres.dataSource().getConnection()) {
+            url = postgres.jdbcUrl("postgres", "postgres");
+            new Schema(postgres.dataSource(), Schema.Mode.CREATE, new TableNames(null, "shop_")).dialect();
             Sql sql = Sql.verbatim(connection);
             UUID sent = UUID.randomUUID();
             String values = ") VALUES ('orders', 3, 1, ?, 'order', '4711', 'placed', 1, 'text/plain', now()";

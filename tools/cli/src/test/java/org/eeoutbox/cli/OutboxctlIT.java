@@ -2,7 +2,6 @@ package org.eeoutbox.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,17 +39,15 @@ class OutboxctlIT {
     private static final UUID SENT = UUID.fromString("019aa000-0000-7000-8000-000000000003");
     private static final String PASSWORD = "s3cret";
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     @TempDir
     Path directory;
 
     @BeforeAll
     static void start() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("password_encryption", "scram-sha-256")
-                .start();
-        new Schema(postgres.getPostgresDatabase(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        postgres = Postgres.startNonDurable("password_encryption=scram-sha-256");
+        new Schema(postgres.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
         execute("ALTER ROLE postgres PASSWORD '" + PASSWORD + "'");
         Path hba = Path.of(query("SHOW hba_file").get(0));
         Files.writeString(hba, "host all all all scram-sha-256\n");
@@ -57,7 +55,7 @@ class OutboxctlIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
@@ -500,11 +498,11 @@ class OutboxctlIT {
     }
 
     private static String url() {
-        return "jdbc:postgresql://localhost:" + postgres.getPort() + "/postgres";
+        return "jdbc:postgresql://localhost:" + postgres.port() + "/postgres";
     }
 
     private static Connection connection() throws SQLException {
-        return postgres.getDatabase("postgres", "postgres", java.util.Map.of("password", PASSWORD))
+        return postgres.dataSource("postgres", "postgres", java.util.Map.of("password", PASSWORD))
                 .getConnection();
     }
 

@@ -3,8 +3,6 @@ package org.eeoutbox.jpa.store.backlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.data.Percentage.withPercentage;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,16 +28,16 @@ class PostgreSqlBacklogIT {
     private static final int ROWS = 1_200_000;
     private static final int SHARDS = 8;
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
     private static JdbcBacklog backlog;
     private static Schema schema;
 
     @BeforeAll
-    static void fill() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.start();
-        schema = new Schema(postgres.getPostgresDatabase(), Schema.Mode.CREATE, TableNames.DEFAULT);
+    static void fill() throws SQLException {
+        postgres = Postgres.startNonDurable();
+        schema = new Schema(postgres.dataSource(), Schema.Mode.CREATE, TableNames.DEFAULT);
         schema.dialect();
-        backlog = new JdbcBacklog(postgres.getPostgresDatabase(), schema, SHARDS);
+        backlog = new JdbcBacklog(postgres.dataSource(), schema, SHARDS);
         String event = "'a' || i % 1000, 'order.placed', 1, i, 'text/plain', 'x'::bytea,"
                 + " now() - interval '1 hour' + i * interval '1 ms' FROM generate_series(1, ";
         String columns = " (channel, shard, id, aggregatetype, aggregateid, type, schema_version, sequence,"
@@ -51,7 +50,7 @@ class PostgreSqlBacklogIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         postgres.close();
     }
 
@@ -88,7 +87,7 @@ class PostgreSqlBacklogIT {
         String sql =
                 schema.text(BacklogPart.query(schema.dialect(), parts).text()).replace("?", "'orders'");
         List<String> lines = new ArrayList<>();
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("EXPLAIN (ANALYZE, TIMING OFF) " + sql)) {
             while (row.next()) {
@@ -110,7 +109,7 @@ class PostgreSqlBacklogIT {
     }
 
     private static void execute(String sql) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
