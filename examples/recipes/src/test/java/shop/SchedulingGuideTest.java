@@ -15,10 +15,10 @@ import java.util.UUID;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
-import java.util.regex.Pattern;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxSchedule;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.Test;
@@ -108,11 +108,7 @@ class SchedulingGuideTest {
         return Files.readString(Path.of("src/test/java/shop", type + ".java"));
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../docs/topics/scheduling.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    private static List<String> blocks(String language) {
+        return Markdown.page("docs/topics/scheduling.md").code(language);
     }
 }

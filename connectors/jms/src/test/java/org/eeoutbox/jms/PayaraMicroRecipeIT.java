@@ -17,6 +17,7 @@ import org.eeoutbox.lab.ArtemisBroker;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
@@ -152,9 +153,11 @@ class PayaraMicroRecipeIT {
         return downloads.resolve(find("--addlibs (\\S+)", block("sh")));
     }
 
-    private static String block(String language) throws IOException {
-        String page = Files.readString(Path.of("../../docs/topics/brokers/jms.md"));
-        return find("(?s)\n## Payara Micro\n.*?```" + language + "\n(.*?)```", page);
+    private static String block(String language) {
+        return Markdown.page("docs/topics/brokers/jms.md")
+                .section("Payara Micro")
+                .code(language)
+                .get(0);
     }
 
     private static String find(String regex, String text) {

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,11 +58,7 @@ class CdcPageTest {
         assertThat(exitCode).as(errors.toString()).isZero();
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?ms)^ *```" + language + "\n(.*?)^ *```")
-                .matcher(Files.readString(Path.of("../../docs/topics/cdc.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    private static List<String> blocks(String language) {
+        return Markdown.page("docs/topics/cdc.md").code(language);
     }
 }

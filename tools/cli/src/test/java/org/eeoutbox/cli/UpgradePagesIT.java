@@ -12,9 +12,9 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,6 @@ class UpgradePagesIT {
     private static final int NEWEST = 10;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
-    private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\\R(.*?)```");
 
     private static ShopDatabase database;
 
@@ -273,14 +272,12 @@ class UpgradePagesIT {
                 .toArray(String[]::new));
     }
 
-    private void open(String page) throws IOException {
+    private void open(String page) {
         open(PAGES.resolve(page));
     }
 
-    private void open(Path page) throws IOException {
-        BLOCK.matcher(Files.readString(page))
-                .results()
-                .forEach(block -> blocks.add(block.group(1).strip()));
+    private void open(Path page) {
+        Markdown.read(page).code().forEach(block -> blocks.add(block.strip()));
     }
 
     /** Runs the page's next block, which must be one command that succeeds. */

@@ -8,12 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.eeoutbox.lab.Checkout;
 import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.War;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,8 +22,6 @@ enum Manual {
     CONSOLE("operations/console.md"),
     SECURITY("topics/security.md");
 
-    private static final Pattern FENCED = Pattern.compile("(?ms)^```\\w*\n(.*?)^```");
-
     private final String page;
 
     Manual(String page) {
@@ -32,11 +29,8 @@ enum Manual {
     }
 
     /** The page's only block that contains a text. */
-    String block(String text) throws IOException {
-        List<String> blocks = FENCED.matcher(
-                        Files.readString(Checkout.root().resolve("docs").resolve(page)))
-                .results()
-                .map(block -> block.group(1))
+    String block(String text) {
+        List<String> blocks = Markdown.page("docs/" + page).code().stream()
                 .filter(block -> block.contains(text))
                 .toList();
         assertThat(blocks).as("the blocks of %s with '%s'", page, text).hasSize(1);

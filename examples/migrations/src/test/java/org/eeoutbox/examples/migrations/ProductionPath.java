@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.eeoutbox.cli.Outboxctl;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -21,6 +20,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.operations.Intent;
 import org.flywaydb.core.Flyway;
@@ -172,11 +172,8 @@ record ProductionPath(DatabaseServer server) {
     }
 
     /** The page's code block with this beginning, in any case. */
-    private static String block(Path page, String start) throws IOException {
-        return Pattern.compile("(?ms)^```\\w+\\n(.*?)^```")
-                .matcher(Files.readString(page))
-                .results()
-                .map(block -> block.group(1))
+    private static String block(Path page, String start) {
+        return Markdown.read(page).code().stream()
                 .filter(text -> text.regionMatches(true, 0, start, 0, start.length()))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("No block begins with " + start));

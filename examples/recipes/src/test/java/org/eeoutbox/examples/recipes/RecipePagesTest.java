@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,11 +78,7 @@ class RecipePagesTest {
         return found.get(0);
     }
 
-    private static List<String> blocks(Path page) throws IOException {
-        return Pattern.compile("(?ms)^```\\w+\n(.*?)^```")
-                .matcher(Files.readString(page))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    private static List<String> blocks(Path page) {
+        return Markdown.read(page).code();
     }
 }

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.eeoutbox.lab.Markdown;
+import org.eeoutbox.lab.Markdown.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,13 +25,9 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 final class Guide implements TestWatcher, AfterAllCallback {
     static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
-    private static final Pattern FENCED = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)\\n *```$");
-
-    private record Block(int position, String language, String text) {}
-
     private final String name;
-    private final List<Block> blocks;
-    private final Set<Block> taken = new HashSet<>();
+    private final List<Sample> blocks;
+    private final Set<Sample> taken = new HashSet<>();
     private int passed;
 
     /** Takes the page's path below {@code docs}. */
@@ -42,11 +39,10 @@ final class Guide implements TestWatcher, AfterAllCallback {
     Guide(String name, String from, String until) {
         String page = read("docs/" + name);
         this.name = name;
-        this.blocks = FENCED.matcher(page)
-                .region(find(page, from, 0), find(page, until, page.length()))
-                .results()
-                .map(block ->
-                        new Block(block.start(), block.group(1), block.group(2).stripIndent() + "\n"))
+        int start = find(page, from, 0);
+        int end = find(page, until, page.length());
+        this.blocks = Markdown.parse(page).blocks().stream()
+                .filter(block -> block.position() >= start && block.position() < end)
                 .toList();
     }
 
@@ -57,7 +53,7 @@ final class Guide implements TestWatcher, AfterAllCallback {
     }
 
     List<Integer> positions() {
-        return blocks.stream().map(Block::position).toList();
+        return blocks.stream().map(Sample::position).toList();
     }
 
     static String read(String fileInCheckout) {
@@ -98,8 +94,8 @@ final class Guide implements TestWatcher, AfterAllCallback {
                 blocks.stream().filter(each -> each.language().equals(language)).toList(), text);
     }
 
-    private String take(List<Block> candidates, String text) {
-        List<Block> found =
+    private String take(List<Sample> candidates, String text) {
+        List<Sample> found =
                 candidates.stream().filter(each -> each.text().contains(text)).toList();
         assertThat(found).as("the blocks of %s with '%s'", name, text).hasSize(1);
         taken.addAll(found);
@@ -118,7 +114,7 @@ final class Guide implements TestWatcher, AfterAllCallback {
                         context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN)
                 .size();
         if (passed >= tests) {
-            assertThat(blocks.stream().filter(each -> !taken.contains(each)).map(Block::text))
+            assertThat(blocks.stream().filter(each -> !taken.contains(each)).map(Sample::text))
                     .as("the blocks of %s that no test runs; add a test, or give the reason in notRun", name)
                     .isEmpty();
         }

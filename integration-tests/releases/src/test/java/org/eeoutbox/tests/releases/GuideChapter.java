@@ -2,30 +2,24 @@ package org.eeoutbox.tests.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.eeoutbox.tests.quickstart.GettingStarted;
+import org.eeoutbox.lab.Markdown;
+import org.eeoutbox.lab.Markdown.Sample;
 
 /** The fenced blocks of a chapter of the guide. Each is taken once, so that a test can show that it has left none out. */
 final class GuideChapter {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^(?:`([^`\\n]+)`\n\n)?```\\w+\n(.*?)^```");
-
     private final Map<String, String> files = new HashMap<>();
     private final List<String> remaining = new ArrayList<>();
 
-    GuideChapter(String name) throws IOException {
-        Matcher block = BLOCK.matcher(Files.readString(GettingStarted.CHECKOUT.resolve("docs/guide/" + name + ".md")));
-        while (block.find()) {
-            if (block.group(1) == null) {
-                remaining.add(block.group(2));
+    GuideChapter(String name) {
+        for (Sample block : Markdown.page("docs/guide/" + name + ".md").blocks()) {
+            if (block.file().isEmpty()) {
+                remaining.add(block.text());
             } else {
-                files.put(block.group(1), block.group(2));
+                files.put(block.file(), block.text());
             }
         }
     }

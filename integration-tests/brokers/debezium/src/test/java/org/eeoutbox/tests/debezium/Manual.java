@@ -3,10 +3,9 @@ package org.eeoutbox.tests.debezium;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.Postgres;
 
 /** The samples of docs/topics/debezium.md, so that tests run what users copy. */
@@ -39,12 +38,6 @@ final class Manual {
     }
 
     static String firstBlock(String language) {
-        try {
-            String page = Files.readString(Path.of("../../../docs/topics/debezium.md"));
-            int start = page.indexOf('\n', page.indexOf("```" + language));
-            return page.substring(start, page.indexOf("```", start)).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Markdown.page("docs/topics/debezium.md").code(language).get(0).strip();
     }
 }

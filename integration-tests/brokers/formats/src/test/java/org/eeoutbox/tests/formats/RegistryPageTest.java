@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serializer;
 import org.eeoutbox.avro.AvroFormat;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.relay.consumer.ConsumingChannel;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,11 +68,7 @@ class RegistryPageTest {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
-    private static List<String> blocks(String language) throws IOException {
-        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../../docs/topics/formats.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    private static List<String> blocks(String language) {
+        return Markdown.page("docs/topics/formats.md").code(language);
     }
 }

@@ -1,21 +1,13 @@
 package org.eeoutbox.tests.production;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import org.eeoutbox.lab.Markdown;
 
 /** Reads the settings that the manual gives its users. */
 final class Docs {
     private Docs() {}
 
     /** The first block of a language below a heading. */
-    static String block(String page, String heading, String language) throws IOException {
-        return Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$.*?^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../../docs", page)))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+    static String block(String page, String heading, String language) {
+        return Markdown.page("docs/" + page).section(heading).code(language).get(0);
     }
 }

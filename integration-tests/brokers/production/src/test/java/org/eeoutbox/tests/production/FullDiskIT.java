@@ -117,7 +117,7 @@ class FullDiskIT {
 
     private static String settings(KafkaBroker kafka) throws IOException {
         kafka.createTopic("orders", 3);
-        return Docs.block("topics/brokers/kafka.md", "Kafka", "properties")
+        return Docs.block("topics/brokers/kafka.md", "Publishing", "properties")
                 .replace("localhost:9092", kafka.bootstrapServers());
     }
 

@@ -6,14 +6,12 @@ import static org.eeoutbox.relay.channel.MessagingKeysTest.WAR;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,11 +99,7 @@ class BrokerPagesTest {
                 .collect(Collectors.joining());
     }
 
-    private static List<String> blocks(String page, String language) throws IOException {
-        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```")
-                .matcher(Files.readString(Path.of("../../../docs/topics/brokers", page)))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    private static List<String> blocks(String page, String language) {
+        return Markdown.page("docs/topics/brokers/" + page).code(language);
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.lab.Markdown;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -22,12 +22,8 @@ class QuarkusPageIT {
                 example.append(Files.readString(file));
             }
         }
-        String page = Files.readString(Path.of("../../../docs/topics/quarkus.md"));
 
-        assertThat(Pattern.compile("(?s)```(?:java|xml|properties)(.*?)```")
-                        .matcher(page)
-                        .results()
-                        .map(block -> block.group(1)))
+        assertThat(Markdown.page("docs/topics/quarkus.md").code("java", "xml", "properties"))
                 .filteredOn(block -> !block.contains("mp.messaging."))
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));

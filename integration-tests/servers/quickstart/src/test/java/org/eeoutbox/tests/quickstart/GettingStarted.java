@@ -5,9 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eeoutbox.lab.Checkout;
+import org.eeoutbox.lab.Markdown;
+import org.eeoutbox.lab.Markdown.Sample;
 
 /** The samples of docs/guide/01-getting-started.md. */
 public final class GettingStarted {
@@ -25,10 +26,9 @@ public final class GettingStarted {
 
     /** The content of each file that the page tells its reader to create, by path. */
     public static Map<String, String> files() throws IOException {
-        return Pattern.compile("(?ms)^`([^`\\n]+)`\n\n```\\w+\n(.*?)^```")
-                .matcher(page())
-                .results()
-                .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+        return Markdown.parse(page()).blocks().stream()
+                .filter(block -> !block.file().isEmpty())
+                .collect(Collectors.toMap(Sample::file, Sample::text));
     }
 
     /** The configuration after the page's section on Kafka. */
@@ -44,12 +44,8 @@ public final class GettingStarted {
                 .orElseThrow();
     }
 
-    public static List<String> blocks(String markdown, String languages) {
-        return Pattern.compile("(?ms)^```(?:" + languages + ")\n(.*?)^```")
-                .matcher(markdown)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
+    public static List<String> blocks(String markdown, String... languages) {
+        return Markdown.parse(markdown).code(languages);
     }
 
     public static String page() throws IOException {

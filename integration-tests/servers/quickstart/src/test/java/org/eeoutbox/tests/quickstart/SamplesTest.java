@@ -34,7 +34,7 @@ class SamplesTest {
         String readme = Files.readString(GettingStarted.CHECKOUT.resolve("README.md"));
         String page = GettingStarted.page();
 
-        assertThat(GettingStarted.blocks(readme, "java|xml|properties"))
+        assertThat(GettingStarted.blocks(readme, "java", "xml", "properties"))
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(page).containsIgnoringWhitespaces(block.split("\n\n", -1)));
     }

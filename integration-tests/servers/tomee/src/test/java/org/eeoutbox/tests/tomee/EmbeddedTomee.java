@@ -18,6 +18,7 @@ import org.eeoutbox.lab.Checkout;
 import org.eeoutbox.lab.ChildJvm;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.War;
@@ -50,13 +51,13 @@ record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoClosea
     }
 
     /** The code block of docs/topics/servers.md that begins with the text. */
-    static String fromManual(String beginning) throws IOException {
-        String page = Files.readString(Checkout.root().resolve("docs/topics/servers.md"));
-        int start = page.indexOf("```xml\n" + beginning);
-        if (start < 0) {
-            throw new IllegalStateException("No block of docs/topics/servers.md begins with " + beginning);
-        }
-        return page.substring(page.indexOf(beginning, start), page.indexOf("\n```", start));
+    static String fromManual(String beginning) {
+        return Markdown.page("docs/topics/servers.md").code("xml").stream()
+                .filter(block -> block.startsWith(beginning))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalStateException("No block of docs/topics/servers.md begins with " + beginning))
+                .stripTrailing();
     }
 
     static EmbeddedTomee start(War war, DatabaseServer database) throws IOException {

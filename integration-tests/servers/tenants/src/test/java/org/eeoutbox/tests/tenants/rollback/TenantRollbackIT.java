@@ -5,15 +5,14 @@ import static org.eeoutbox.tests.tenants.rollback.Installation.DATABASES;
 import static org.eeoutbox.tests.tenants.rollback.Installation.SHARED;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -260,11 +259,9 @@ class TenantRollbackIT {
     }
 
     /** The page's first code block that begins so. */
-    private static String block(String page, String start) throws IOException {
-        return Pattern.compile("(?s)```\\w+\\R(.*?)```")
-                .matcher(Files.readString(Path.of("../../..", page)))
-                .results()
-                .map(block -> block.group(1).strip())
+    private static String block(String page, String start) {
+        return Markdown.page(page).code().stream()
+                .map(String::strip)
                 .filter(block -> block.startsWith(start))
                 .findFirst()
                 .orElseThrow();
