@@ -2,6 +2,7 @@ package org.eeoutbox.jms;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -94,6 +95,15 @@ public final class JmsBinding implements BrokerBinding, ConsumerBinding {
             value(outgoing.attributes(), name).ifPresent(value -> incoming.put(name, value));
         }
         return Optional.of(incoming);
+    }
+
+    @Override
+    public Optional<String> inheritedQueue(Map<String, String> inherited, Map<String, String> configured) {
+        String type = value(configured, "destination-type")
+                .or(() -> value(inherited, "destination-type"))
+                .orElse("queue");
+        boolean topic = type.toLowerCase(Locale.ROOT).endsWith("topic");
+        return topic || destination(configured).isPresent() ? Optional.empty() : Optional.of("destination");
     }
 
     private static Optional<String> destination(Map<String, String> attributes) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,6 +41,7 @@ public final class ConfigKeys {
     }
 
     private final Config config;
+    private final List<String> profilePrefixes;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> variables = new HashSet<>();
 
@@ -50,7 +52,7 @@ public final class ConfigKeys {
      */
     public ConfigKeys(Config config) {
         this.config = config;
-        List<String> prefixes = Stream.of(Config.PROFILE, "smallrye.config.profile", "smallrye.config.profile.parent")
+        profilePrefixes = Stream.of(Config.PROFILE, "smallrye.config.profile", "smallrye.config.profile.parent")
                 .flatMap(key -> new ConfigReader(config).text(key).stream())
                 .flatMap(ConfigKeys::profiles)
                 .map(profile -> "%" + profile + ".")
@@ -63,8 +65,10 @@ public final class ConfigKeys {
                 // The server still lists a key that PropertiesRepairs has replaced.
                 continue;
             }
-            String profile =
-                    prefixes.stream().filter(listed::startsWith).findFirst().orElse("");
+            String profile = profilePrefixes.stream()
+                    .filter(listed::startsWith)
+                    .findFirst()
+                    .orElse("");
             String name = listed.substring(profile.length());
             names.add(name);
             variables.add(name.toUpperCase(Locale.ROOT));
@@ -151,6 +155,22 @@ public final class ConfigKeys {
     public Optional<String> raw(String key) {
         return StreamSupport.stream(config.getConfigSources().spliterator(), false)
                 .flatMap(source -> Stream.ofNullable(source.getValue(key)))
+                .findFirst();
+    }
+
+    /** Returns the unexpanded value that the active profile gives a key, even if it is empty or cannot be expanded. */
+    Optional<String> rawInEffect(String key) {
+        try {
+            String reported = config.getConfigValue(key).getRawValue();
+            if (reported != null) {
+                return Optional.of(reported);
+            }
+        } catch (NoSuchElementException | IllegalArgumentException ignored) {
+            // Before MicroProfile Config 3.1, an unset reference could throw here. The sources still have the value.
+        }
+        // Payara reports an empty value as missing.
+        return Stream.concat(profilePrefixes.stream(), Stream.of(""))
+                .flatMap(profile -> raw(profile + key).stream())
                 .findFirst();
     }
 }

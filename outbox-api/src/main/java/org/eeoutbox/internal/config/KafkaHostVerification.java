@@ -1,6 +1,6 @@
 package org.eeoutbox.internal.config;
 
-import java.util.Optional;
+import java.util.Locale;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,18 +27,18 @@ public final class KafkaHostVerification {
         if (!key.endsWith(ATTRIBUTE) || new ConfigReader(config).text(key).isPresent()) {
             return false;
         }
-        return Optional.ofNullable(config.getConfigValue(key).getRawValue())
-                .or(() -> inSources(config, key))
-                .filter(String::isBlank)
-                .isPresent();
+        return new ConfigKeys(config).rawInEffect(key).filter(String::isBlank).isPresent();
     }
 
-    /** Payara reports an empty value as missing. */
-    private static Optional<String> inSources(Config config, String key) {
-        ConfigKeys keys = new ConfigKeys(config);
-        return new ConfigReader(config)
-                .text(Config.PROFILE)
-                .flatMap(profile -> keys.raw("%" + profile + "." + key))
-                .or(() -> keys.raw(key));
+    /**
+     * Tests whether a channel's client would accept any host name.
+     *
+     * @param channel its effective attributes
+     * @return false also if the channel is known not to use TLS
+     */
+    public static boolean isDisabledOn(ChannelProperties channel) {
+        String protocol = channel.value("security.protocol").orElse("");
+        return channel.value(ATTRIBUTE).filter(String::isEmpty).isPresent()
+                && !protocol.toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
     }
 }

@@ -22,6 +22,8 @@ public enum Setting {
     DEFAULT_CHANNEL(Channels.DEFAULT_CHANNEL_KEY, Channels.DEFAULT_CHANNEL),
     /** Channels that no event class names. */
     CHANNELS(Channels.CHANNELS_KEY, ""),
+    /** The classes and packages of a shared jar whose events the application does not fire. */
+    NEVER_FIRED("outbox.never-fired", ""),
     /** How events are written. */
     CAPTURE("outbox.capture", "entity"),
     /** The largest payload that can be fired. */

@@ -56,6 +56,19 @@ public final class SharedKafkaLogin {
         return appliesToOutgoing(config, outgoing) && !hasOwnConnection(incoming, new ConfigReader(config));
     }
 
+    /**
+     * Recognises the keys of the shared login.
+     *
+     * @param key any key or variable
+     * @return whether a channel that takes the login reads it
+     */
+    public static boolean isLoginKey(ConfigKey key) {
+        return key.after(PREFIX)
+                .map(ConfigKey::meant)
+                .filter(SECURITY.asMatchPredicate())
+                .isPresent();
+    }
+
     static Optional<String> value(ChannelProperties channel, String attribute) {
         return SECURITY.matcher(attribute).matches()
                 ? Optional.ofNullable(of(channel).get(attribute))

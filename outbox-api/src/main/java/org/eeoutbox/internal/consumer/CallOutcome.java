@@ -210,8 +210,7 @@ public final class CallOutcome {
      * @throws Exception unless the call has succeeded
      */
     public void end(@Nullable Object result, boolean hasFallback) throws Exception {
-        raise(failure().orElse(null));
-        await(result);
+        awaitResult(result);
         synchronized (this) {
             ended = true;
             raise(failure);
@@ -222,6 +221,17 @@ public final class CallOutcome {
                         + " exceptions propagate, or do what may fail in a transaction of its own.");
             }
         }
+    }
+
+    /**
+     * Waits for a returned stage, without ending the call.
+     *
+     * @param result the return value
+     * @throws Exception if the call or the stage has failed
+     */
+    public void awaitResult(@Nullable Object result) throws Exception {
+        raise(failure().orElse(null));
+        await(result);
     }
 
     private static void await(@Nullable Object result) throws Exception {

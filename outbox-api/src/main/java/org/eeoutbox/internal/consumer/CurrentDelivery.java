@@ -59,6 +59,16 @@ public record CurrentDelivery(
     }
 
     /**
+     * Tests whether this thread may be running a consumer's fallback.
+     *
+     * @return whether it is calling a consumer that has Fault Tolerance's {@code @Fallback}
+     */
+    public static boolean hasFallback() {
+        CurrentDelivery call = CURRENT.get();
+        return call != null && call.signature.hasFaultTolerance("Fallback");
+    }
+
+    /**
      * Distinguishes the duplicate check before a consumer's method from the consumer's own use of the inbox.
      *
      * @return whether this thread's call has reached the inbox, but not yet the method

@@ -2,8 +2,14 @@ package org.eeoutbox.internal.host;
 
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.net.URL;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -13,7 +19,15 @@ import org.eeoutbox.spi.EventClasses;
  */
 public final class FiredClasses {
 
-    private record Injection(Class<?> eventType, String archive) {}
+    private static final String WAR_CLASSES = "/WEB-INF/classes";
+
+    private record Injection(Class<?> eventType, String bean, String archive) {
+
+        /** In a test, the WAR's own classes are the folder that has its beans. */
+        boolean isInWar() {
+            return archive.contains(WAR_CLASSES) || archive.startsWith("file:");
+        }
+    }
 
     private final Set<Injection> injections = ConcurrentHashMap.newKeySet();
 
@@ -27,7 +41,7 @@ public final class FiredClasses {
      */
     public void add(AnnotatedType<?> type) {
         for (Class<?> eventType : EventClasses.firedBy(type)) {
-            injections.add(new Injection(eventType, archiveOf(type.getJavaClass())));
+            injections.add(new Injection(eventType, type.getJavaClass().getName(), archiveOf(type.getJavaClass())));
         }
     }
 
@@ -37,21 +51,45 @@ public final class FiredClasses {
      * the resources without a scope that may fire them.
      *
      * @param eventClass a marked class
+     * @param config the application's configuration, which can exempt a class that is not injected itself
      * @return whether the deployment needs that class's settings
      */
-    public boolean contains(Class<?> eventClass) {
+    public boolean contains(Class<?> eventClass, Config config) {
         String archive = archiveOf(eventClass);
+        boolean presumed = archive.contains(WAR_CLASSES);
         for (Injection each : injections) {
             if (eventClass.isAssignableFrom(each.eventType())) {
                 return true;
             }
-            // In a test, the WAR's own classes are the folder that has its beans.
-            if (each.archive().equals(archive)
-                    && (archive.startsWith("file:") || each.eventType().isAssignableFrom(eventClass))) {
-                return true;
-            }
+            presumed |= each.archive().equals(archive)
+                    && (each.isInWar() || each.eventType().isAssignableFrom(eventClass));
         }
-        return archive.contains("/WEB-INF/classes");
+        return presumed && !isNeverFired(eventClass, config);
+    }
+
+    /**
+     * Finds an {@code Event} of a supertype, in any archive, through which the application could fire a class. Libraries
+     * inject {@code Event<Object>} for events of their own, so a type of the JDK counts only in the WAR's own classes.
+     *
+     * @param eventClass a marked class
+     * @param config the application's configuration
+     * @return the bean and the type, for a message; empty also if the configuration exempts the class
+     */
+    public Optional<String> supertypeOf(Class<?> eventClass, Config config) {
+        return injections.stream()
+                .filter(each -> each.eventType().isAssignableFrom(eventClass))
+                .filter(each -> each.isInWar() || !each.eventType().getName().startsWith("java."))
+                .map(each -> "the Event<" + each.eventType().getSimpleName() + "> of " + each.bean())
+                .min(Comparator.naturalOrder())
+                .filter(found -> !isNeverFired(eventClass, config));
+    }
+
+    private static boolean isNeverFired(Class<?> eventClass, Config config) {
+        String name = eventClass.getName().replace('$', '.') + ".";
+        return Stream.of(
+                        new ConfigReader(config).get(Setting.NEVER_FIRED).text().split("[,\\s]+"))
+                .map(entry -> entry.replace('$', '.').replaceFirst("\\.(\\**|class)$", ""))
+                .anyMatch(entry -> entry.equals("*") || name.startsWith(entry + "."));
     }
 
     /** The URL of the class's jar or folder; empty for a generated class. */

@@ -210,6 +210,18 @@ public interface ConsumerBinding {
     }
 
     /**
+     * Tests whether a loopback channel that {@link #completeLoopback} has completed reads a queue that the application has not
+     * named for it. It would take messages from the queue's other readers, so the deployment is refused or logs a warning.
+     *
+     * @param inherited the result of {@code completeLoopback}
+     * @param configured the attributes that the application has set on the loopback channel
+     * @return the inherited attribute that names the queue; empty, the default, if there is no such queue
+     */
+    default Optional<String> inheritedQueue(Map<String, String> inherited, Map<String, String> configured) {
+        return Optional.empty();
+    }
+
+    /**
      * Offers to run the channel's own deserializer outside the connector. Called, perhaps several times, for channels whose
      * consumers take generated classes.
      *

@@ -121,13 +121,15 @@ public class ChannelDeployment implements UnpublishedChannels {
     }
 
     DeploymentPlan planFor(MessagingSupport messaging) {
+        Config config = ConfigProvider.getConfig(ApplicationLoader.of(ChannelDeployment.class));
         Set<Outboxed> events = new HashSet<>();
         Set<Outboxed> eventsOfOthers = new HashSet<>(eventsOfOtherWars);
         for (Class<?> eventClass : eventClasses) {
-            (fired.contains(eventClass) ? events : eventsOfOthers).add(eventClass.getAnnotation(Outboxed.class));
+            (fired.contains(eventClass, config) ? events : eventsOfOthers)
+                    .add(eventClass.getAnnotation(Outboxed.class));
         }
         facts = new DeploymentFacts(
-                ConfigProvider.getConfig(ApplicationLoader.of(ChannelDeployment.class)),
+                config,
                 Set.copyOf(events),
                 Set.copyOf(eventsOfOthers),
                 consumers.facts(),
@@ -139,7 +141,7 @@ public class ChannelDeployment implements UnpublishedChannels {
     void accept(DeploymentPlan chosen) {
         plan = chosen;
         problems.addAll(plan.problems());
-        consumerBeans = new ConsumerBeans(plan.consumers());
+        consumerBeans = new ConsumerBeans(plan.consumers(), facts.config());
         defaults.hide(facts.messaging().directConnectors());
     }
 
@@ -177,6 +179,7 @@ public class ChannelDeployment implements UnpublishedChannels {
         if (problems.isEmpty()) {
             attempt(consumerBeans::requireOnePerChannel);
         }
+        attempt(() -> new KeyChecks(facts).reportMistakes(plan, connects));
         return List.copyOf(problems);
     }
 

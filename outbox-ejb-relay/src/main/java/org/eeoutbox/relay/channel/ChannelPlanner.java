@@ -132,7 +132,9 @@ final class ChannelPlanner {
         if (user != null) {
             // A second emitter would send beside the outbox and its order, and a stream would take the broker's events.
             throw new OutboxConfigurationException("The channel '" + name + "' belongs to the outbox, and the"
-                    + " application uses it too: " + user + ". Use another channel there; it may use the same topic.");
+                    + " application uses it too: " + user
+                    + ". Fire an @Outboxed event instead of sending, since only that commits with the transaction."
+                    + " To receive the events, write an @Incoming method.");
         }
         keys.requireNoLostConnector(name);
         return plan.with(plan.isLocal() ? Outgoing.LOCAL : toBroker(reader.read(name)));

@@ -56,7 +56,7 @@ public final class ConsumerWiring {
     /** All typed consumers. */
     public synchronized ConsumerRegistry registry(Instance<Object> beans) {
         if (registry == null) {
-            registry = consumers.registry(plan.consumers(), facts.consumers(), beans, facts.config());
+            registry = consumers.registry(plan.consumers(), facts.consumers(), beans);
         }
         return registry;
     }

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.channel;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,10 +11,13 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.KafkaHostVerification;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.ConsumerMistakes;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.RetrySettings;
 import org.eeoutbox.relay.messaging.IgnoredKey;
@@ -21,13 +25,19 @@ import org.eeoutbox.relay.messaging.KeyAudit;
 import org.eeoutbox.spi.Channels;
 import org.jspecify.annotations.NullMarked;
 
-/** Lists what a plan reads, and reports the configured keys that are left over. */
+/** Lists what a plan reads, and reports the configured keys that are left over, mistaken or unsafe. */
 @NullMarked
 record KeyChecks(DeploymentFacts facts) {
 
     /** A connector in shared settings is for a channel whose name is close to a local one's. */
     private static final LogMessage SIMILAR_CHANNEL =
             () -> new LogMessage.Definition("org.eeoutbox.relay", 382, Level.ERROR, "%s");
+
+    private static final LogMessage UNVERIFIED_HOSTS = () -> new LogMessage.Definition(
+            "org.eeoutbox.relay",
+            344,
+            Level.WARNING,
+            "'%s' is empty, so TLS does not verify the brokers' host names for %s. Any server with a trusted certificate could pose as a broker. To verify them, remove the key or set it to 'https'.");
 
     private static final String STRICT = Setting.MESSAGING_STRICT.key();
 
@@ -38,6 +48,20 @@ record KeyChecks(DeploymentFacts facts) {
         names.addAll(facts.consumers().channels());
         names.addAll(facts.users().keySet());
         return new KeyAudit(facts.config(), names);
+    }
+
+    /**
+     * Refuses or logs the mistakes in a plan, which need not be refined.
+     *
+     * @param connects false in the test kit, which needs none of the variables that production gives the connectors
+     */
+    void reportMistakes(DeploymentPlan plan, boolean connects) {
+        List<Mistake> mistakes = new ArrayList<>();
+        if (connects) {
+            mistakes.addAll(new ChannelVariables(facts, plan).unset().values());
+        }
+        mistakes.addAll(new ConsumerMistakes(facts.consumers(), facts.config()).in(plan.consumers()));
+        Mistake.report(mistakes, facts.config());
     }
 
     /**
@@ -66,7 +90,13 @@ record KeyChecks(DeploymentFacts facts) {
                     ignored.stream().map(IgnoredKey::message).collect(Collectors.joining(" ")) + " The deployment fails"
                             + " because '" + STRICT + "' is set. Correct or remove each key.");
         }
+        if (wholeApplication) {
+            warnOfUnverifiedHosts(connected);
+        }
         for (IgnoredKey each : ignored) {
+            if (wholeApplication && new ChannelVariables(facts, plan).unset().containsKey(each.key())) {
+                continue; // It has been logged as a mistake.
+            }
             LogMessage log =
                     switch (each.kind()) {
                         case SECURITY -> RelayLog.IGNORED_SECURITY_KEY;
@@ -76,6 +106,16 @@ record KeyChecks(DeploymentFacts facts) {
             log.log(each.message());
         }
         return ignored;
+    }
+
+    private static void warnOfUnverifiedHosts(List<ChannelProperties> connected) {
+        List<String> unverified = connected.stream()
+                .filter(channel -> channel.isEnabled() && KafkaHostVerification.isDisabledOn(channel))
+                .map(channel -> channel.prefix() + "*")
+                .toList();
+        if (!unverified.isEmpty()) {
+            UNVERIFIED_HOSTS.log(KafkaHostVerification.ATTRIBUTE, unverified);
+        }
     }
 
     private void logUnreadSettings(DeploymentPlan plan) {

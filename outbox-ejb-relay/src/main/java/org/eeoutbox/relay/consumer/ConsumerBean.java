@@ -10,14 +10,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
@@ -76,7 +75,8 @@ record ConsumerBean(
      * Binds a consumer method to its bean. An EJB, or a bean that hides its class with {@code @Typed}, is called
      * through one of its bean types that has the method.
      */
-    static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
+    static ConsumerBean of(
+            ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb, DefaultSet defaults) {
         ConsumerSignature signature = consumer.signature();
         Optional<Map.Entry<Type, Method>> view = !ejb && bean.getTypes().contains(consumer.beanClass())
                 ? Optional.of(Map.entry(consumer.beanClass(), signature.method()))
@@ -90,7 +90,7 @@ record ConsumerBean(
         Traits traits = new Traits(
                 consumer.name(),
                 consumer.idempotentName().isPresent(),
-                consumer.acksManually(),
+                consumer.acksManually(defaults),
                 signature.hasFaultTolerance("Fallback"),
                 consumer.needsTransaction());
         Type type = view.map(Map.Entry::getKey).orElse(Object.class);
@@ -243,8 +243,8 @@ record ConsumerBean(
                         + " @Transactional."));
             }
             if (traits.acksManually()) {
-                result = (result instanceof CompletionStage<?> stage ? stage : CompletableFuture.completedStage(null))
-                        .thenCompose(done -> message.responded());
+                outcome.awaitResult(result);
+                message.awaitAckOrNack();
             }
             outcome.end(result, traits.hasFallback());
             outcome.shared().ifPresent(SharedTransaction::endCall);

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.spi.EventClasses;
@@ -22,9 +23,11 @@ import org.eeoutbox.spi.EventClasses;
 public final class ConsumerBeans {
 
     private final List<ConsumerPlan> plans;
+    private final Config config;
     private final Map<String, List<ConsumerBean>> byChannel = new HashMap<>();
 
-    public ConsumerBeans(List<ConsumerPlan> plans) {
+    public ConsumerBeans(List<ConsumerPlan> plans, Config config) {
+        this.config = config;
         this.plans = plans;
     }
 
@@ -38,7 +41,7 @@ public final class ConsumerBeans {
                         throw method.problem(
                                 "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
                     }
-                    add(ConsumerBean.of(method, selector, bean, ejb), of(plan.channel()));
+                    add(ConsumerBean.of(method, selector, bean, ejb, DefaultSet.of(config)), of(plan.channel()));
                 }
             });
         }
@@ -112,8 +115,7 @@ public final class ConsumerBeans {
     }
 
     /** Creates the consumers of the refined plans, and checks the classes that they take. */
-    public ConsumerRegistry registry(
-            List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans, Config config) {
+    public ConsumerRegistry registry(List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans) {
         ConsumerContext context = ConsumerContext.of(beans, config);
         ParameterChecks checks =
                 new ParameterChecks(context, beans, IncomingReader.load(facts, config, Set.of(), false));

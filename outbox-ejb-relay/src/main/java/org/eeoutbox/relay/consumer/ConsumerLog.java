@@ -38,7 +38,11 @@ public enum ConsumerLog implements LogMessage {
     LATE_NACK(
             331,
             Level.ERROR,
-            "The consumer %s nacked a message after its call had succeeded, so the event is not delivered again. Return a CompletionStage that completes with the work."),
+            "The consumer %s nacked a message after its call had succeeded, so the event is not delivered again. Add @Acknowledgment(MANUAL), and ack only when the work is done. An @Idempotent method has to finish its work before it returns instead."),
+    NEVER_ACKED(
+            343,
+            Level.WARNING,
+            "The consumer %s has returned, but has neither acked nor nacked its Message in time. Call ack() on every path, or add @Acknowledgment(POST_PROCESSING) to have the outbox ack."),
     SLOW(
             332,
             Level.WARNING,

@@ -21,6 +21,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.LazyResults;
 
@@ -110,10 +111,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
      * Whether the method must ack its {@code Message} itself. An {@code @Idempotent} method never has to, since its
      * commit counts as the ack.
      */
-    boolean acksManually() {
+    boolean acksManually(DefaultSet defaults) {
         return takesMessage()
                 && idempotentName().isEmpty()
-                && signature().acknowledgment().filter("MANUAL"::equals).isPresent();
+                && signature().acknowledgment().map("MANUAL"::equals).orElseGet(defaults::acksMessagesManually);
     }
 
     /** Whether the container lets only one thread at a time into the bean, which is the default for a singleton EJB. */

@@ -1,7 +1,11 @@
 package org.eeoutbox.relay.consumer;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -17,7 +21,7 @@ final class DeliveredMessage implements Message<Object> {
     private final @Nullable Object payload;
     private final String consumer;
     private final CallOutcome outcome;
-    private final CompletableFuture<Void> responded = new CompletableFuture<>();
+    private final CountDownLatch responded = new CountDownLatch(1);
 
     DeliveredMessage(@Nullable Object payload, String consumer, CallOutcome outcome) {
         this.payload = payload;
@@ -30,15 +34,25 @@ final class DeliveredMessage implements Message<Object> {
         return payload;
     }
 
-    /** Returns a stage that completes when the consumer first acks or nacks this message. */
-    CompletionStage<Void> responded() {
-        return responded;
+    /** Waits for the consumer's first ack or nack. The call's timeout also applies in the test kit, which interrupts no call. */
+    void awaitAckOrNack() throws InterruptedException {
+        long timeout = outcome.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        try {
+            // An interrupt that the consumer has left behind must not fail a message that it has acked.
+            if (responded.getCount() > 0 && !responded.await(timeout, TimeUnit.NANOSECONDS)) {
+                ConsumerLog.NEVER_ACKED.log(null, consumer);
+                outcome.fail(new TimeoutException(ConsumerLog.NEVER_ACKED.format(consumer)));
+            }
+        } catch (InterruptedException e) {
+            ConsumerLog.NEVER_ACKED.log(null, consumer);
+            throw e;
+        }
     }
 
     @Override
     public Supplier<CompletionStage<Void>> getAck() {
         return () -> {
-            responded.complete(null);
+            responded.countDown();
             return CompletableFuture.completedStage(null);
         };
     }
@@ -48,7 +62,7 @@ final class DeliveredMessage implements Message<Object> {
         if (!outcome.fail(reason)) {
             ConsumerLog.LATE_NACK.log(null, consumer);
         }
-        responded.complete(null);
+        responded.countDown();
         return CompletableFuture.completedStage(null);
     }
 

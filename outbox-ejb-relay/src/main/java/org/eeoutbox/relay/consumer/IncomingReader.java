@@ -135,6 +135,17 @@ record IncomingReader(
         return binding.completeLoopback(outgoing, loopback.attributes());
     }
 
+    /** Returns the attribute by which a loopback channel has inherited a queue that other applications may read too. */
+    Optional<String> inheritedQueue(IncomingChannel loopback) {
+        ChannelProperties effective = loopback.properties();
+        if (effective.inherited().isEmpty()) {
+            return Optional.empty();
+        }
+        return binding(effective)
+                .flatMap(each -> each.inheritedQueue(
+                        effective.inherited(), incoming(loopback.name()).attributes()));
+    }
+
     private Map<String, String> defaults(
             String channel, String name, ChannelProperties given, UnaryOperator<Settings> describe) {
         return binding(given)

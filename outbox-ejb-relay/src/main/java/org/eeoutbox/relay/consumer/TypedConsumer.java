@@ -17,7 +17,7 @@ import org.eeoutbox.internal.log.LogLimiter;
 /**
  * One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable.
  *
- * <p>With {@code @Acknowledgment(MANUAL)} and no inbox, a call lasts until the ack or nack.
+ * <p>With manual acks and no inbox, a call lasts until the ack or nack.
  */
 public final class TypedConsumer {
 

@@ -409,6 +409,7 @@ class ChannelExtensionTest {
         assertThatThrownBy(() -> start(new Class<?>[] {user, OrderFirer.class}, connectorWide()))
                 .satisfies(thrown -> assertThat(problem(thrown))
                         .hasMessageContaining("'orders' belongs to the outbox")
+                        .hasMessageContaining("Fire an @Outboxed event")
                         .hasMessageContaining(user.getName()));
     }
 

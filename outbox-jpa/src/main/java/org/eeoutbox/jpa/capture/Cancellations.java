@@ -83,8 +83,7 @@ public class Cancellations implements OutboxSchedule {
         int status = registry.getTransactionStatus();
         if (status != Status.STATUS_ACTIVE && status != Status.STATUS_PREPARING) {
             throw new OutboxTransactionRequiredException("The event " + type + " was cancelled without a transaction"
-                    + " that can commit (status " + status + "). Call from a method marked @Transactional, or from"
-                    + " an EJB.");
+                    + " that can commit (status " + status + "). " + MissingTransaction.advice());
         }
         String channel = like.channel().orElse(config.defaultChannel());
         if (!config.channels().contains(channel)) {

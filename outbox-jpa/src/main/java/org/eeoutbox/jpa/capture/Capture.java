@@ -201,8 +201,8 @@ public class Capture implements Outbox {
                     + " marked for rollback. Fire it in a transaction that can commit.");
         }
         if (status == Status.STATUS_NO_TRANSACTION || status == Status.STATUS_UNKNOWN) {
-            throw new OutboxTransactionRequiredException("The event " + type + " was fired without a transaction."
-                    + " Call from a method marked @Transactional, or from an EJB.");
+            throw new OutboxTransactionRequiredException(
+                    "The event " + type + " was fired without a transaction. " + MissingTransaction.advice());
         }
         if (status != Status.STATUS_ACTIVE && status != Status.STATUS_PREPARING) {
             throw new OutboxTransactionRequiredException("The event " + type + " was fired in a transaction that is"

@@ -55,7 +55,11 @@ public class CaptureBeans {
     @Produces
     @Singleton
     static ClassSettings classSettings(CaptureDeployment deployment, Payloads payloads) {
-        return new ClassSettings(payloads, deployment.unusedClasses());
+        return new ClassSettings(
+                payloads,
+                deployment.types(),
+                deployment.usedClasses(),
+                ConfigProvider.getConfig(ApplicationLoader.of(CaptureBeans.class)));
     }
 
     @Produces
@@ -188,10 +192,10 @@ public class CaptureBeans {
     }
 
     /** Sensitive content that nothing protects fails the start. */
-    void start(@Observes Startup startup, CaptureDeployment deployment, ClassSettings settings) {
+    void start(@Observes Startup startup, CaptureDeployment deployment, ClassSettings settings, CaptureConfig config) {
+        settings.checkAtStart(config.channels());
         MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
         deployment.types().forEach(type -> {
-            settings.checkAtStart(type);
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
         });
     }

@@ -19,6 +19,8 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.UnsetVariables;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -68,6 +70,7 @@ public class CaptureDeployment {
         ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
         Config config = ConfigProvider.getConfig(loader);
         KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
+        attempt(() -> Mistake.report(new UnsetVariables(config).inSettings().values(), config));
         for (Class<?> eventClass : eventClasses) {
             attempt(() -> types.add(EventType.of(eventClass, config)));
         }
@@ -203,12 +206,9 @@ public class CaptureDeployment {
         return List.copyOf(types);
     }
 
-    /** The event classes that the application appears neither to fire nor to consume. */
-    Set<Class<?>> unusedClasses() {
-        return types.stream()
-                .filter(type -> !used.contains(type))
-                .map(EventType::eventClass)
-                .collect(Collectors.toSet());
+    /** Which of the event classes the application appears to fire or to consume. */
+    UsedClasses usedClasses() {
+        return used;
     }
 
     /** The type that captures events of a class; empty if there is none. */

@@ -6,9 +6,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.host.FiredClasses;
@@ -55,8 +57,25 @@ final class UsedClasses {
         }
     }
 
-    boolean contains(EventType event) {
+    boolean contains(EventType event, Config config) {
         boolean mapped = !event.eventClass().isAnnotationPresent(Outboxed.class);
-        return mapped || fired.contains(event.eventClass()) || consumed.stream().anyMatch(each -> each.takes(event));
+        return mapped
+                || fired.contains(event.eventClass(), config)
+                || consumed.stream().anyMatch(each -> each.takes(event));
+    }
+
+    /** Describes an {@code Event} of a supertype that could fire an otherwise unused class. */
+    Optional<String> supertypeOf(EventType event, Config config) {
+        if (ApplicationLoader.isOfAnother(UsedClasses.class, event.eventClass().getClassLoader())) {
+            return Optional.empty();
+        }
+        return fired.supertypeOf(event.eventClass(), config);
+    }
+
+    /** Whether a consumer reads a channel, or takes one of its classes from a channel with another name. */
+    boolean consumes(String channel, List<EventType> all) {
+        return consumed.stream()
+                .anyMatch(each -> each.channels().contains(channel)
+                        || all.stream().anyMatch(event -> event.channel().equals(channel) && each.takes(event)));
     }
 }

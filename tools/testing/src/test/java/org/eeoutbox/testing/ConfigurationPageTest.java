@@ -185,14 +185,18 @@ class ConfigurationPageTest {
         }
     }
 
-    /** Returns each key's documented defaults, beginning with set 1. */
+    /** Returns each key's documented defaults, beginning with set 1. Sets 3 and 4 share a column. */
     private static Map<String, List<String>> tableOfSets() throws IOException {
         return ROW_OF_SETS
                 .matcher(Files.readString(DOCS.resolve("reference/configuration.md")))
                 .results()
                 .collect(Collectors.toMap(
                         row -> "outbox." + row.group(1),
-                        row -> List.of(valueIn(row.group(2)), valueIn(row.group(3)), valueIn(row.group(4)))));
+                        row -> List.of(
+                                valueIn(row.group(2)),
+                                valueIn(row.group(3)),
+                                valueIn(row.group(4)),
+                                valueIn(row.group(4)))));
     }
 
     /** Returns the default in a table's cell, which is empty if it follows from other settings. */

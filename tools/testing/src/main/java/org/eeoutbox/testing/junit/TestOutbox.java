@@ -175,7 +175,7 @@ public final class TestOutbox {
     /**
      * From now on, parks a consumer's failed events on the channels that have {@code on-failure=park}, as a server
      * does. Such a failure no longer throws, and the aggregate's later events are parked behind it. Each later {@link #relay}
-     * gives a copy one attempt, and throws if that fails. With {@code outbox.defaults=3} (or 2), the kit does this from the start.
+     * gives a copy one attempt, and throws if that fails. From {@code outbox.defaults=2} on, the kit does this from the start.
      *
      * @throws IllegalStateException if no channel has that setting
      */

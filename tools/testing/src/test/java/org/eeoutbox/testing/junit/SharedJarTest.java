@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that shares its event classes with others needs settings only for those that it uses. */
@@ -46,6 +47,9 @@ public class SharedJarTest {
 
     @Outboxed(aggregate = "order", type = "ordered", channel = "orders")
     public record Ordered(@AggregateId String id) implements DomainEvent {}
+
+    @Outboxed(aggregate = "order", type = "cancelled", channel = "orders")
+    public record Cancelled(@AggregateId String id) implements DomainEvent {}
 
     @Outboxed(aggregate = "parcel", type = "shipped", channel = "parcels")
     public record Shipped(@AggregateId String id) implements DomainEvent {}
@@ -187,6 +191,69 @@ public class SharedJarTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {DomainEvent.class, Object.class})
+    void aClassThatASupertypeCouldFireIsLoggedOnSet3AndRefusedOnSet4(Class<?> supertype, @TempDir Path folder)
+            throws Exception {
+        try (URLClassLoader war = serviceThatFires(supertype, folder);
+                KitLog log = new KitLog()) {
+            Class<?>[] classes = {war.loadClass("Service"), Shipped.class, Scored.class};
+            start(Map.of(CARDS_OUT, KAFKA, "outbox.defaults", "3"), classes);
+
+            assertThat(log.lines("OUTBOX-115"))
+                    .satisfiesExactly(
+                            line -> assertThat(line).contains("Scored", NO_FORMAT, "outbox.never-fired"),
+                            line -> assertThat(line).contains("Shipped", "of Service", "outgoing.parcels.connector"));
+            container.close();
+            assertThatThrownBy(() -> start(Map.of(CARDS_OUT, KAFKA, "outbox.defaults", "4"), classes))
+                    .hasStackTraceContaining(NO_FORMAT)
+                    .hasStackTraceContaining("'parcels' has no connector");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mp.messaging.outgoing.parcels.connector, outbox-kafka",
+        "outbox.never-fired, org.eeoutbox.testing.junit.SharedJarTest$Shipped",
+        "outbox.never-fired, 'com.acme, org.eeoutbox.testing.junit.SharedJarTest.Shipped'",
+        "outbox.never-fired, org.eeoutbox.testing.*"
+    })
+    void eitherAdviceLetsSuchAServiceDeploy(String key, String value, @TempDir Path folder) throws Exception {
+        try (URLClassLoader war = serviceThatFires(DomainEvent.class, folder)) {
+            TestOutbox outbox = start(
+                    Map.of(key, value, "outbox.defaults", "4"),
+                    war.loadClass("Service"),
+                    Mailer.class,
+                    Ordered.class,
+                    Shipped.class);
+            fire(outbox, new Ordered("1"));
+            outbox.relay();
+
+            assertThat(bean(Mailer.class).received()).containsExactly(new Ordered("1"));
+        }
+    }
+
+    @Test
+    void theOtherClassesOfAConsumedChannelAreAnotherServices(@TempDir Path folder) throws Exception {
+        try (URLClassLoader war = serviceThatFires(DomainEvent.class, folder)) {
+            TestOutbox outbox = start(
+                    Map.of(ORDERS_IN, KAFKA, "outbox.defaults", "4"),
+                    war.loadClass("Service"),
+                    Mailer.class,
+                    Ordered.class,
+                    Cancelled.class);
+            outbox.receive("orders", new Ordered("1"));
+
+            assertThat(bean(Mailer.class).received()).containsExactly(new Ordered("1"));
+        }
+    }
+
+    @Test
+    void aClassThatIsInjectedItselfCannotBeExempted() {
+        assertThatThrownBy(() -> start(Map.of("outbox.never-fired", "org.eeoutbox"), FiresShipped.class, Shipped.class))
+                .hasStackTraceContaining("'parcels', which has no connector");
+    }
+
     /** A servlet or a resource without a scope may fire it, and CDI does not discover those. */
     @Test
     void aClassOfTheWarItselfAlwaysNeedsItsChannel(@TempDir Path war) throws Exception {
@@ -295,5 +362,13 @@ public class SharedJarTest {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()))
                 .isZero();
         return new URLClassLoader(new URL[] {folder.toUri().toURL()}, SharedJarTest.class.getClassLoader());
+    }
+
+    private static URLClassLoader serviceThatFires(Class<?> type, Path folder) throws Exception {
+        return compile(folder, "Service", """
+                public class Service {
+                    @jakarta.inject.Inject jakarta.enterprise.event.Event<%s> events;
+                }
+                """.formatted(type.getCanonicalName()));
     }
 }

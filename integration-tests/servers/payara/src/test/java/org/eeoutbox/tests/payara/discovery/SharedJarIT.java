@@ -66,6 +66,49 @@ class SharedJarIT {
         }
     }
 
+    /** Payara has its own MicroProfile Config, which drops a key that begins with an unset reference, and shortens any other. */
+    @Test
+    void set4RefusesMistakesAndRunsAServiceThatFollowsTheAdvice() throws Exception {
+        Path folder = Lab.temporaryFiles();
+        TestWar variables = war().classes(FallbackService.class)
+                .config("outbox.defaults", "4")
+                .config("outbox.table.schema", "${STAGE}")
+                .config("mp.config.profile", "test")
+                .config("mp.messaging.outgoing.dues.connector", "outbox-kafka")
+                .config("%test.mp.messaging.outgoing.dues.topic", "${PREFIX}.dues")
+                .config("mp.messaging.incoming.dues-loopback.group.id", "shop-${SUFFIX}");
+        TestWar sound = withSharedJar(FallbackService.class)
+                .config("outbox.never-fired", SharedEvents.class.getName())
+                .config("outbox.source", "/${SHOP}${OPTIONAL:}")
+                .config("%prod.outbox.table.schema", "${INACTIVE}");
+        try (Postgres postgres = Postgres.builder().fsync(false).start();
+                PayaraMicro server = PayaraMicro.builder()
+                        .quickStart()
+                        .library(Classpath.jar("org.postgresql.Driver"))
+                        .jdbcResource(Schemas.tables(postgres, "shared"))
+                        .environment("SHOP", "shop")
+                        .deploy(export(sound.build(), folder.resolve("sound.war")), "/")
+                        .deploy(export(variables.build(), folder.resolve("variables.war")), "/")
+                        .deploy(export(withSharedJar(SharingService.class).build(), folder.resolve("jar.war")), "/")
+                        .start()) {
+            awaitLog(server, ") ready in ");
+            System.out.println(Files.readString(server.log()));
+            awaitLog(server, "Received Declined[id=1, notice=2]");
+
+            assertThat(Files.readString(server.log()))
+                    .contains("refers to ${STAGE}", "refers to ${PREFIX}", "refers to ${SUFFIX}")
+                    .contains("The channel 'parcels' has no connector", "no encryption is configured")
+                    .contains("Call a @Transactional method of another bean", "Deployed 1 archive")
+                    .doesNotContain("OUTBOX-115", "OUTBOX-343");
+        }
+    }
+
+    private static TestWar withSharedJar(Class<?> service) {
+        return war().classes(service)
+                .config("outbox.defaults", "4")
+                .library(ShrinkWrap.create(JavaArchive.class, "events.jar").addClass(SharedEvents.class));
+    }
+
     private static TestWar war() {
         return new TestWar().outbox().unit("jdbc/shared");
     }
