@@ -48,7 +48,7 @@ groups:
         annotations:
           summary: "{{ $value }} events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
           runbook_url: "docs/operations/runbook.md#backlog"
-      # With outbox.defaults=3, a poison event is retried for a day before it is quarantined.
+      # From outbox.defaults=3 on, a poison event is retried for a day before it is quarantined.
       - alert: OutboxEventKeepsFailing
         expr: max by (channel) (outbox_failing_events unless outbox_channel_paused > 0) > 0
         for: 2m

@@ -81,7 +81,8 @@ class PayaraMicroRecipeIT {
     @Test
     void theRecipesStepsAreAdvisedInTheLog() throws Exception {
         try (PayaraMicro server = server().start()) {
-            assertAdvises(server, "mp.messaging.outgoing.orders.connector=outbox-jms", "Payara Micro.*'provider-url'");
+            String withoutBroker = keys().replaceAll(".*(initial-context-factory|provider-url).*", "");
+            assertAdvises(server, withoutBroker, "Payara Micro.*'provider-url'");
             assertAdvises(server, keys(), "Cannot load .*--addlibs");
         }
     }
@@ -110,7 +111,7 @@ class PayaraMicroRecipeIT {
                 .withLibrary(Classpath.jar(JmsConnector.class.getName()))
                 .withLibrary(Classpath.connectorSupport())
                 .withResource(
-                        "META-INF/microprofile-config.properties", "outbox.defaults=3\noutbox.schema=create\n" + keys);
+                        "META-INF/microprofile-config.properties", "outbox.defaults=4\noutbox.schema=create\n" + keys);
     }
 
     private static void redeploy(PayaraMicro server, War war) throws Exception {

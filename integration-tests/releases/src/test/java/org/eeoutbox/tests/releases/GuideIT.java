@@ -157,7 +157,7 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitOutput(INVOICES, "\"total\":42");
-        awaitLog("OUTBOX-395 Using outbox.defaults=3");
+        awaitLog("OUTBOX-395 Using outbox.defaults=4");
         page.next("MySQL"); // ProductionPath runs it.
     }
 
