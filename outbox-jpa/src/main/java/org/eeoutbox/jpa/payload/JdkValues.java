@@ -28,16 +28,14 @@ import java.util.function.Function;
 import javax.xml.namespace.QName;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the JDK's value types that JSON-B writes, mostly as beans, but cannot restore. */
+/** Reads the JDK's value types that JSON-B writes, mostly as beans, but cannot restore. A currency, a locale and a year may also be in Jackson's form. */
 final class JdkValues {
 
     /** JSON-B selects an adapter by the type argument of its class, so each type needs a class. */
     private static final Map<Class<?>, Reader<?>> READERS = Map.ofEntries(
-            entry(Currency.class, new Reader<Currency>(json -> Currency.getInstance(text(json, "currencyCode"))) {}),
-            entry(Locale.class, new Reader<Locale>(json -> locale(json.asJsonObject())) {}),
-            entry(
-                    Year.class,
-                    new Reader<Year>(json -> Year.of(json.asJsonObject().getInt("value"))) {}),
+            entry(Currency.class, new Reader<Currency>(JdkValues::currency) {}),
+            entry(Locale.class, new Reader<Locale>(JdkValues::anyLocale) {}),
+            entry(Year.class, new Reader<Year>(JdkValues::year) {}),
             entry(TimeZone.class, new Reader<TimeZone>(JdkValues::zone) {}),
             entry(SimpleTimeZone.class, new Reader<SimpleTimeZone>(JdkValues::simpleZone) {}),
             entry(InetAddress.class, new Reader<InetAddress>(json -> address(json.asJsonObject())) {}),
@@ -67,6 +65,29 @@ final class JdkValues {
 
     private static String text(JsonValue json, String property) {
         return json.asJsonObject().getString(property);
+    }
+
+    private static Currency currency(JsonValue json) {
+        return Currency.getInstance(json instanceof JsonString code ? code.getString() : text(json, "currencyCode"));
+    }
+
+    private static Year year(JsonValue json) {
+        if (json instanceof JsonString digits) {
+            return Year.parse(digits.getString());
+        }
+        return Year.of(
+                json instanceof JsonNumber number
+                        ? number.intValueExact()
+                        : json.asJsonObject().getInt("value"));
+    }
+
+    private static Locale anyLocale(JsonValue json) {
+        if (json instanceof JsonString tag) {
+            return new Locale.Builder()
+                    .setLanguageTag(tag.getString().replace('_', '-'))
+                    .build();
+        }
+        return locale(json.asJsonObject());
     }
 
     /** Only the constructor takes ill-formed parts, and only the builder a script. Extensions are not published. */
