@@ -32,6 +32,8 @@ public enum Setting {
     PAYLOAD_STRICT("outbox.payload.strict", "false"),
     /** Whether a consumer's class that cannot be read correctly fails the deployment. */
     PAYLOAD_STRICT_CONSUMERS("outbox.payload.strict-consumers", "false"),
+    /** The classes whose mapping by JSON-B is meant, although it differs from that by Jackson. */
+    PAYLOAD_ACCEPTED_CLASSES("outbox.payload.accepted-classes", ""),
     /** The keys that encrypt payloads. */
     PAYLOAD_KEYS(AesGcmProtector.KEYS_KEY, ""),
     /** Whether one sensitive subclass of a sealed type has the others encrypted too. */

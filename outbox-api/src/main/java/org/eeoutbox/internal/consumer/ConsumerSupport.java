@@ -8,8 +8,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,17 @@ public interface ConsumerSupport {
      * @return one message for each faulty part, with the fix
      */
     default List<String> readProblems(Type type, boolean writtenByJsonb) {
+        return List.of();
+    }
+
+    /**
+     * Finds where {@link #fromJson} reads another producer's payload differently from Jackson, beyond {@link #readProblems}.
+     *
+     * @param type the consumer's class
+     * @param config the application's configuration, which may accept a class as it is
+     * @return one mistake for each faulty part
+     */
+    default List<Mistake> readMistakes(Type type, Config config) {
         return List.of();
     }
 

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
@@ -33,6 +35,7 @@ final class ParameterChecks {
     private final boolean readsWithJsonb;
     private final Map<Use, List<String>> problems = new HashMap<>();
     private final Map<String, String> firstConsumerByProblem = new LinkedHashMap<>();
+    private final Map<Type, String> firstChannelByForeignType = new LinkedHashMap<>();
 
     ParameterChecks(ConsumerContext context, Instance<Object> beans, IncomingReader connectors) {
         this.connectors = connectors;
@@ -90,6 +93,9 @@ final class ParameterChecks {
             boolean ownEvent = plan.source() != ConsumerPlan.Source.CONNECTOR
                     && EventClasses.hierarchy(ConsumerMethod.raw(type)).stream()
                             .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
+            if (!(ownEvent && writesWithJsonb)) {
+                firstChannelByForeignType.putIfAbsent(type, plan.channel());
+            }
             return context.support().readProblems(type, ownEvent && writesWithJsonb);
         } catch (RuntimeException | LinkageError e) {
             // For example, the class names an absent optional dependency, or the mapper needs a request.
@@ -110,6 +116,23 @@ final class ParameterChecks {
                     + "\nTo deploy with a warning instead, set " + Setting.PAYLOAD_STRICT_CONSUMERS.key() + "=false.");
         }
         messages.forEach(message -> LOG.log(Level.WARNING, "OUTBOX-108 {0}", message));
+        Mistake.report(mistakes(config), config);
+    }
+
+    /** A part that several consumers' classes share is reported once. */
+    private Collection<Mistake> mistakes(Config config) {
+        Map<Mistake, Mistake> withChannel = new LinkedHashMap<>();
+        firstChannelByForeignType.forEach((type, channel) -> {
+            String place = "A consumer of channel '" + channel + "' may not get its events as they were sent. ";
+            try {
+                for (Mistake found : context.support().readMistakes(type, config)) {
+                    withChannel.putIfAbsent(found, new Mistake(place + found.problem(), found.fix(), found.ifMeant()));
+                }
+            } catch (RuntimeException | LinkageError e) {
+                LOG.log(Level.DEBUG, "Could not check the class " + type.getTypeName(), e);
+            }
+        });
+        return withChannel.values();
     }
 
     List<String> problemsOf(String channel, Type type) {

@@ -9,6 +9,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.PayloadFormat;
@@ -24,6 +25,7 @@ final class Payloads {
     private final Protection standard;
     private final PayloadFormats formats;
     private final Config config;
+    private final FiredClassCheck firedClasses;
     private final Map<Class<?>, Optional<Formatted>> byClass = new ConcurrentHashMap<>();
 
     /** The protection is that of the application's serializer. */
@@ -31,6 +33,7 @@ final class Payloads {
         this.standard = standard;
         this.formats = formats;
         this.config = config;
+        this.firedClasses = new FiredClassCheck(config);
     }
 
     /** The names of the classes that the configuration marks as sensitive. A misspelt one would encrypt nothing, so it fails. */
@@ -56,6 +59,9 @@ final class Payloads {
         Optional<Formatted> formatted = formatted(type);
         Protection protection = formatted.map(Formatted::protection).orElse(standard);
         protection.check(type.eventClass());
+        if (protection.writesWithJsonb()) {
+            firedClasses.check(type.eventClass());
+        }
         if (PayloadFormats.kafkaSerializer(type.channel(), config).isEmpty()) {
             return;
         }
@@ -75,6 +81,10 @@ final class Payloads {
     OutboxMessage message(EventType type, Object event) {
         Formatted formatted = formats.all().isEmpty() ? null : formatted(type).orElse(null);
         if (formatted == null) {
+            if (standard.writesWithJsonb()) {
+                // The deployment may not have known the class.
+                firedClasses.check(event.getClass());
+            }
             OutboxMessage message = type.message(event, standard.serializerOf(event));
             standard.written(event);
             return message;

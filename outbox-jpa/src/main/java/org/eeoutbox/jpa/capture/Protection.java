@@ -54,6 +54,10 @@ final class Protection {
         return new Protection(format, protector, strict, content);
     }
 
+    boolean writesWithJsonb() {
+        return serializer instanceof JsonbPayloadSerializer;
+    }
+
     /** The first sensitive content that a class declares. */
     Optional<String> sensitiveContent(Class<?> eventClass) {
         return generatedParts(eventClass).orElse(Set.of(eventClass)).stream()

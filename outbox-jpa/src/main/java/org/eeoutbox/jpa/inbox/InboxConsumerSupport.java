@@ -12,10 +12,12 @@ import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -80,6 +82,11 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public List<String> readProblems(Type type, boolean writtenByJsonb) {
         return reader.problems(type, writtenByJsonb);
+    }
+
+    @Override
+    public List<Mistake> readMistakes(Type type, Config config) {
+        return reader.mistakes(type, config);
     }
 
     @Override

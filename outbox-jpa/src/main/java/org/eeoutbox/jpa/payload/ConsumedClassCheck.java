@@ -12,6 +12,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.spi.EventClasses;
 
 /**
@@ -32,7 +35,7 @@ import org.eeoutbox.spi.EventClasses;
  */
 final class ConsumedClassCheck {
 
-    private static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
+    static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
             + " (Jackson then reads and writes all events, and ignores @JsonbCreator and @JsonbProperty)";
 
     /** A type argument, with the arguments of the class in which it was written. */
@@ -42,6 +45,8 @@ final class ConsumedClassCheck {
     private final boolean writtenByJsonb;
     private final Set<Type> visited = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<Class<?>> withoutProblems = new LinkedHashSet<>();
+    private final Set<Class<?>> enumKeys = new LinkedHashSet<>();
 
     private ConsumedClassCheck(boolean johnzon, boolean writtenByJsonb) {
         this.johnzon = johnzon;
@@ -52,6 +57,27 @@ final class ConsumedClassCheck {
         ConsumedClassCheck check = new ConsumedClassCheck(johnzon, writtenByJsonb);
         check.visit(type, Map.of());
         return List.copyOf(check.problems);
+    }
+
+    /** Finds the {@link ReadDifferences} of those parts of another producer's event that have no {@link #problems}. */
+    static List<Mistake> mistakes(Type type, boolean johnzon, Config config) {
+        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, /* writtenByJsonb= */ false);
+        check.visit(type, Map.of());
+        List<ClassDifferences> found = new ArrayList<>();
+        for (Class<?> part : check.withoutProblems) {
+            if (part.isEnum()) {
+                found.add(ReadDifferences.ofEnum(part));
+            } else if (!hasOwnVisibility(part)) {
+                found.add(ReadDifferences.ofBean(part, ReadProperty.of(part)));
+            }
+        }
+        check.enumKeys.stream()
+                .filter(key -> !check.visited.contains(key))
+                .forEach(key -> found.add(ReadDifferences.ofEnumKey(key)));
+        return found.stream()
+                .filter(each -> each.isMistake(config))
+                .map(ClassDifferences::inReading)
+                .toList();
     }
 
     private void visit(Type type, Map<Type, Argument> scope) {
@@ -69,6 +95,12 @@ final class ConsumedClassCheck {
             Type[] arguments = generic.getActualTypeArguments();
             if (DeclaredTypes.isContainer(raw)) {
                 visit(arguments[arguments.length - 1], scope);
+                if (arguments.length == 2
+                        && arguments[0] instanceof Class<?> key
+                        && key.isEnum()
+                        && hasDefaultMapping(key)) {
+                    enumKeys.add(key);
+                }
             } else if (visited.add(type)) {
                 visitClass(raw, bind(generic, scope));
             }
@@ -131,14 +163,46 @@ final class ConsumedClassCheck {
             }
         }
         for (ReadProperty property : properties) {
-            if (property.type != null && !property.isTransient() && !property.isConverted()) {
+            if (property.type != null
+                    && !property.isTransient()
+                    && !property.isConverted()
+                    && !isConvenienceSetter(property, properties)) {
                 visit(property.type, scope);
             }
         }
     }
 
+    /**
+     * Whether a setter serves only the application's code, as {@code setPrice(Money)} does beside a property {@code cents}. Neither library can
+     * create its argument, and the other properties fill all fields.
+     */
+    private static boolean isConvenienceSetter(ReadProperty property, Collection<ReadProperty> all) {
+        if (property.type == null
+                || property.field != null
+                || property.hasGetter
+                || property.isParameter
+                || property.annotations.stream()
+                        .anyMatch(each -> each.annotationType().getSimpleName().startsWith("Json"))) {
+            return false;
+        }
+        Class<?> argument = DeclaredTypes.elementClass(property.type);
+        boolean creatable = argument.isRecord()
+                || argument.isEnum()
+                || !hasDefaultMapping(argument)
+                || Creators.of(argument).isPresent()
+                || inherits(argument, JsonbTypeInfo.class)
+                || IgnoredAnnotations.tellJacksonHowToRead(argument)
+                || (!Modifier.isAbstract(argument.getModifiers())
+                        && Stream.of(argument.getDeclaredConstructors())
+                                .anyMatch(each -> each.getParameterCount() == 0));
+        return !creatable
+                && all.stream()
+                        .noneMatch(each ->
+                                each.field != null && each.type == null && !each.isTransient() && !each.isFinal());
+    }
+
     /** Excludes subclasses of library classes too, such as collections and what Avro or Protobuf has generated. */
-    private static boolean hasDefaultMapping(Class<?> type) {
+    static boolean hasDefaultMapping(Class<?> type) {
         for (Class<?> each = type.getSuperclass(); each != null; each = each.getSuperclass()) {
             if (Shape.isLibrary(each) && each != Object.class && each != Record.class && each != Enum.class) {
                 return false;
@@ -217,7 +281,9 @@ final class ConsumedClassCheck {
     }
 
     private void reportIgnored(Class<?> type, List<String> annotations) {
-        if (!annotations.isEmpty()) {
+        if (annotations.isEmpty()) {
+            withoutProblems.add(type);
+        } else {
             String alternative = type.isEnum()
                     ? "give the enum a @JsonbTypeAdapter."
                     : "use JSON-B's annotations, such as @JsonbProperty, @JsonbTransient, @JsonbDateFormat or @JsonbTypeAdapter.";

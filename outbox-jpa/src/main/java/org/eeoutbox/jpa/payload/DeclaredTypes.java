@@ -126,4 +126,17 @@ final class DeclaredTypes {
         Type erased = type instanceof ParameterizedType generic ? generic.getRawType() : type;
         return erased instanceof Class<?> plain ? plain : Object.class;
     }
+
+    /** Returns the class of a value, or of the elements of an array, a collection or an optional. Object stands for an unknown one. */
+    static Class<?> elementClass(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Class<?> raw = (Class<?>) generic.getRawType();
+            Type[] arguments = generic.getActualTypeArguments();
+            return isContainer(raw) && arguments.length == 1 ? elementClass(arguments[0]) : raw;
+        }
+        if (type instanceof Class<?> plain) {
+            return plain.isArray() ? elementClass(plain.getComponentType()) : plain;
+        }
+        return Object.class;
+    }
 }

@@ -1,5 +1,10 @@
 package org.eeoutbox.jpa.payload;
 
+import static org.eeoutbox.jpa.payload.JacksonAnnotations.annotations;
+import static org.eeoutbox.jpa.payload.JacksonAnnotations.expand;
+import static org.eeoutbox.jpa.payload.JacksonAnnotations.find;
+import static org.eeoutbox.jpa.payload.JacksonAnnotations.isEnabled;
+import static org.eeoutbox.jpa.payload.JacksonAnnotations.members;
 import static org.eeoutbox.jpa.payload.MappingProblems.attribute;
 import static org.eeoutbox.jpa.payload.MappingProblems.jacksonName;
 import static org.eeoutbox.jpa.payload.MappingProblems.names;
@@ -142,7 +147,10 @@ final class IgnoredAnnotations {
                 }
                 String name = attribute(annotation, "value").toString();
                 if (isSet) {
-                    yield !name.isEmpty() && !name.equals(property.name) && !property.has(JsonbProperty.class);
+                    yield !name.isEmpty()
+                            && !name.equals(property.name)
+                            && !property.has(JsonbProperty.class)
+                            && !isSetAs(name, property);
                 }
                 yield !acceptedNames.contains(name.isEmpty() ? property.name : name);
             }
@@ -155,6 +163,13 @@ final class IgnoredAnnotations {
         };
     }
 
+    /** JSON-B fills a field {@code isPaid} through {@code setPaid}, and so under the name "paid". */
+    private boolean isSetAs(String name, ReadProperty property) {
+        return property.name.equalsIgnoreCase("is" + name)
+                && JsonbNames.read(owner).contains(name)
+                && properties.stream().noneMatch(other -> other.field != null && other.name.equals(name));
+    }
+
     private boolean changesValue(Annotation annotation, ReadProperty property, Type type) {
         return switch (jacksonName(annotation)) {
             case "JsonFormat" ->
@@ -164,7 +179,8 @@ final class IgnoredAnnotations {
             case "JsonDeserialize" -> namesOwnClass(annotation, type);
             case "JsonIgnoreProperties", "JsonIncludeProperties" ->
                 !names(annotation).isEmpty()
-                        && attribute(annotation, "allowSetters").equals(false);
+                        && attribute(annotation, "allowSetters").equals(false)
+                        && PropertyFilters.affectsReading(annotation, type);
             case "JsonSetter" ->
                 Stream.of("nulls", "contentNulls")
                         .anyMatch(name -> attribute(annotation, name).toString().matches("SKIP|AS_EMPTY"));
@@ -205,7 +221,7 @@ final class IgnoredAnnotations {
     }
 
     /** Generated enums often have a {@code JsonValue} that only repeats the constants' names. */
-    private static boolean yieldsNames(AccessibleObject member, Class<?> type) {
+    static boolean yieldsNames(AccessibleObject member, Class<?> type) {
         try {
             member.setAccessible(true);
             for (Object constant : type.getEnumConstants()) {
@@ -225,13 +241,7 @@ final class IgnoredAnnotations {
                 || expand(property.annotations).stream()
                         .anyMatch(each -> jacksonName(each).equals("JsonProperty")
                                 && !attribute(each, "value").equals(""));
-        if (named || !(attribute(naming, "value") instanceof Class<?> strategy)) {
-            return false;
-        }
-        if (strategy.getSimpleName().matches("(Snake|Kebab|Lower|LowerDot)CaseStrategy")) {
-            return property.name.chars().anyMatch(Character::isUpperCase);
-        }
-        return !strategy.getSimpleName().matches("(PropertyNaming|LowerCamelCase)Strategy");
+        return !named && JacksonAnnotations.renames(naming, property.name);
     }
 
     private static boolean isHiddenField(ReadProperty property) {
@@ -270,38 +280,6 @@ final class IgnoredAnnotations {
     }
 
     private static boolean has(ReadProperty property, String name) {
-        return expand(property.annotations).stream()
-                .anyMatch(each -> jacksonName(each).equals(name));
-    }
-
-    private static boolean isEnabled(AnnotatedElement member, String name) {
-        return annotations(member).stream()
-                .anyMatch(each -> jacksonName(each).equals(name)
-                        && attribute(each, "value").equals(true));
-    }
-
-    private static List<AccessibleObject> members(Class<?> type) {
-        List<AccessibleObject> members = new ArrayList<>();
-        for (Class<?> each : EventClasses.hierarchy(type)) {
-            members.addAll(List.of(each.getDeclaredFields()));
-            members.addAll(List.of(each.getDeclaredMethods()));
-        }
-        return members;
-    }
-
-    private static List<Annotation> annotations(AnnotatedElement element) {
-        return expand(List.of(element.getAnnotations()));
-    }
-
-    /** Adds what the application's own annotations bundle with {@code JacksonAnnotationsInside}. */
-    private static List<Annotation> expand(List<Annotation> annotations) {
-        List<Annotation> all = new ArrayList<>(annotations);
-        for (Annotation annotation : annotations) {
-            List<Annotation> inside = List.of(annotation.annotationType().getAnnotations());
-            if (inside.stream().anyMatch(each -> jacksonName(each).equals("JacksonAnnotationsInside"))) {
-                all.addAll(inside);
-            }
-        }
-        return all;
+        return find(property.annotations, name) != null;
     }
 }

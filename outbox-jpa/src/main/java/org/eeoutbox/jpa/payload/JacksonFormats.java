@@ -5,6 +5,7 @@ import static org.eeoutbox.jpa.payload.MappingProblems.attribute;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -38,16 +39,25 @@ final class JacksonFormats {
                 && Stream.of(features).anyMatch(each -> each.toString().matches("(ACCEPT|READ_UNKNOWN)_.*"))) {
             return true;
         }
+        return hasOtherShape(format, declared);
+    }
+
+    /** Compares only the shape and the pattern, which apply to writing too. */
+    static boolean hasOtherShape(Annotation format, Type declared) {
         String shape = attribute(format, "shape").toString();
         if (declared instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
-            return !shape.equals("ARRAY") && differs(format, arguments[arguments.length - 1]);
+            return !shape.equals("ARRAY") && hasOtherShape(format, arguments[arguments.length - 1]);
         }
         if (!(declared instanceof Class<?> type)) {
             return false;
         }
         if (isTime(type)) {
             String pattern = attribute(format, "pattern").toString().replaceAll("[\\[\\]]", "");
+            if (isUtc(format) && !ISO.containsKey(type) && pattern.contains(":ss")) {
+                // All these write UTC's offset as Z.
+                pattern = pattern.replaceFirst("X+$", "XXX");
+            }
             return shape.matches("NUMBER.*|ARRAY")
                     || (!pattern.isEmpty() && !pattern.matches(ISO.getOrDefault(type, DATE + "'T'" + TIME + OFFSET)));
         }
@@ -55,6 +65,20 @@ final class JacksonFormats {
             return shape.matches("NUMBER.*|ARRAY|OBJECT");
         }
         return shape.equals("ARRAY") && !type.isArray() && !Shape.isLibrary(type);
+    }
+
+    /** Whether a pattern only resembles ISO 8601: it marks a local time with a literal Z, or omits an instant's seconds. */
+    static boolean onlyResemblesIso(Annotation format, Type declared) {
+        String pattern = attribute(format, "pattern").toString();
+        boolean local = !isUtc(format) && !attribute(format, "timezone").equals("##default");
+        return (local && pattern.endsWith("'Z'"))
+                || (DeclaredTypes.elementClass(declared) == Instant.class
+                        && !pattern.isEmpty()
+                        && !pattern.contains(":ss"));
+    }
+
+    private static boolean isUtc(Annotation format) {
+        return attribute(format, "timezone").toString().matches("Z|(Etc/)?(UTC|GMT)([+-]00?(:?00)?)?");
     }
 
     private static boolean isTime(Class<?> type) {

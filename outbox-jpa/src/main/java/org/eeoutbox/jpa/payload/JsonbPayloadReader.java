@@ -7,7 +7,9 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
@@ -69,6 +71,13 @@ public final class JsonbPayloadReader {
         return johnzon && JohnzonRules.needsJohnzon(type)
                 ? List.of()
                 : ConsumedClassCheck.problems(type, johnzon, writtenByJsonb);
+    }
+
+    /** Finds where a class without {@link #problems} still would not get what Jackson reads from another producer's payload. */
+    public List<Mistake> mistakes(Type type, Config config) {
+        return johnzon && JohnzonRules.needsJohnzon(type)
+                ? List.of()
+                : ConsumedClassCheck.mistakes(type, johnzon, config);
     }
 
     /** Johnzon also fails on payloads that fit, such as that of a record with a renamed component. */

@@ -114,7 +114,8 @@ final class MappingProblems {
         Stream<Annotation> own = property.annotations.stream()
                 .filter(annotation -> hides(annotation, property.name)
                         || (jacksonName(annotation).endsWith("Properties")
-                                && !names(annotation).isEmpty())
+                                && !names(annotation).isEmpty()
+                                && PropertyFilters.affectsWriting(annotation, property.type()))
                         || renames(annotation, property));
         Stream<Annotation> ofClass = EventClasses.hierarchy(type).stream()
                 .flatMap(owner -> Stream.of(owner.getAnnotations()))
@@ -128,7 +129,7 @@ final class MappingProblems {
 
     private static boolean renames(Annotation annotation, Property property) {
         return jacksonName(annotation).equals("JsonProperty")
-                && !List.of("", property.name)
+                && !List.of("", property.name, JsonbNames.written(property))
                         .contains(attribute(annotation, "value").toString())
                 && !property.has(JsonbProperty.class);
     }

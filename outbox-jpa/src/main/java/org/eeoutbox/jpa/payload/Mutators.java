@@ -30,7 +30,7 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
     }
 
     /** Other private fields are never published, so no payload may set them. */
-    private static boolean isBehindGetter(Field field) {
+    static boolean isBehindGetter(Field field) {
         return Property.of(field.getDeclaringClass()).stream()
                         .anyMatch(property -> field.equals(property.field)
                                 && !property.isTransient()
@@ -125,12 +125,12 @@ record Mutators(PropertyVisibilityStrategy writing) implements PropertyVisibilit
                 .reduce(beanName(property), (ofField, ofGetter) -> ofGetter);
     }
 
-    private static String jsonName(@Nullable AnnotatedElement member, String otherwise) {
+    static String jsonName(@Nullable AnnotatedElement member, String otherwise) {
         JsonbProperty renamed = member == null ? null : member.getAnnotation(JsonbProperty.class);
         return renamed == null || renamed.value().isEmpty() ? otherwise : renamed.value();
     }
 
-    private static String beanName(Property property) {
+    static String beanName(Property property) {
         return property.getter == null || property.getter.getDeclaringClass().isRecord()
                 ? property.name
                 : beanName(property.getter);

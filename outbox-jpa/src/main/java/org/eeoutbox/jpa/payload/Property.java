@@ -1,10 +1,13 @@
 package org.eeoutbox.jpa.payload;
 
+import static java.util.Objects.requireNonNull;
+
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -93,6 +96,13 @@ final class Property {
     /** Whether the application has asked JSON-B to omit it. */
     boolean isTransient() {
         return has(JsonbTransient.class) || (field != null && Modifier.isTransient(field.getModifiers()));
+    }
+
+    /** The declared type of the value that is written. */
+    Type type() {
+        return getter != null
+                ? getter.getGenericReturnType()
+                : requireNonNull(field).getGenericType();
     }
 
     /** Whether the default serializer can read it. */

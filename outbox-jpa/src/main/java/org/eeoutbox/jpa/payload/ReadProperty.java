@@ -35,6 +35,15 @@ final class ReadProperty {
     /** Whether a method of this name takes a value, even if JSON-B does not call it. */
     boolean hasMutator;
 
+    /** The setter that JSON-B calls. */
+    @Nullable
+    Method setter;
+
+    boolean hasGetter;
+
+    /** Whether JSON-B's creator takes it. */
+    boolean isParameter;
+
     private ReadProperty(String name) {
         this.name = name;
     }
@@ -56,6 +65,7 @@ final class ReadProperty {
 
     private void add(Property written) {
         annotations.addAll(written.annotations);
+        hasGetter |= written.getter != null;
         Field own = written.field;
         if (own != null) {
             field = own;
@@ -76,6 +86,9 @@ final class ReadProperty {
         property.annotations.addAll(List.of(method.getAnnotations()));
         if (setter && Modifier.isPublic(method.getModifiers()) && !property.isFinal()) {
             property.type = method.getGenericParameterTypes()[0];
+            if (property.setter == null || method.isAnnotationPresent(JsonbProperty.class)) {
+                property.setter = method;
+            }
         }
     }
 
@@ -87,6 +100,7 @@ final class ReadProperty {
                 ReadProperty property = found.computeIfAbsent(name, ReadProperty::new);
                 property.annotations.addAll(List.of(parameters[i].getAnnotations()));
                 property.type = parameters[i].getParameterizedType();
+                property.isParameter = true;
             }
         }
     }

@@ -1,0 +1,57 @@
+package org.eeoutbox.jpa.payload;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.Setting;
+
+/** Collects where JSON-B maps one class differently from Jackson, and words that as one {@link Mistake}. */
+final class ClassDifferences {
+
+    private final Class<?> type;
+    private final Set<String> differences = new LinkedHashSet<>();
+    private final Set<String> fixes = new LinkedHashSet<>();
+
+    ClassDifferences(Class<?> type) {
+        this.type = type;
+    }
+
+    /** The difference completes "JSON-B ...", and the fix "Either ...". */
+    void add(String difference, String fix) {
+        differences.add(difference);
+        fixes.add(fix);
+    }
+
+    /** Whether there is a difference that the application has not accepted. */
+    boolean isMistake(Config config) {
+        String accepted =
+                new ConfigReader(config).get(Setting.PAYLOAD_ACCEPTED_CLASSES).text();
+        return !differences.isEmpty()
+                && Stream.of(accepted.split(",", -1))
+                        .noneMatch(each -> withDots(each.strip()).equals(withDots(type.getName())));
+    }
+
+    Mistake inReading() {
+        return mistake("reads", ".");
+    }
+
+    Mistake inWriting() {
+        return mistake("writes", ". Both change the payload, so prepare its consumers first.");
+    }
+
+    private Mistake mistake(String verb, String endOfFix) {
+        return new Mistake(
+                "JSON-B " + verb + " " + type.getName() + " differently from Jackson: it "
+                        + String.join("; it ", differences) + ".",
+                "Either " + String.join(" and ", fixes) + ", or " + ConsumedClassCheck.ADD_JACKSON + endOfFix,
+                "add " + withDots(type.getName()) + " to '" + Setting.PAYLOAD_ACCEPTED_CLASSES.key() + "'");
+    }
+
+    /** A shell would expand the dollar sign in a nested class's name. */
+    private static String withDots(String className) {
+        return className.replace('$', '.');
+    }
+}
