@@ -52,13 +52,15 @@ final class DiscardCommand extends QuarantineCommand {
             }
             return exitCode;
         }
+        EventCriteria selected = criteria().in(EventState.WAITING);
         if (!intent.dryRun()
                 && criteria().hasOnlyTimes()
-                && Terminal.declines("Delete the unpublished events of every channel?", environment())) {
+                && Terminal.isPresent(environment())
+                && isStopped(operations, selected, intent)) {
             tell("outboxctl: nothing changed. Add a filter such as --channel, and preview it with --dry-run.");
             return Outboxctl.NOT_DONE;
         }
-        DiscardReport result = operations.discardUnpublished(criteria().in(EventState.WAITING), intent, this::progress);
+        DiscardReport result = operations.discardUnpublished(selected, intent, this::progress);
         name(result.affected());
         report.discard(result, intent.dryRun());
         if (intent.dryRun() && result.outcome().done() > 0 && !isJson()) {
@@ -67,6 +69,14 @@ final class DiscardCommand extends QuarantineCommand {
             out().println(command.advice("To delete these events and no newer ones"));
         }
         return exitCode(result.outcome());
+    }
+
+    private boolean isStopped(OutboxOperations operations, EventCriteria selected, Intent intent) {
+        DiscardReport preview = operations.discardUnpublished(selected, intent.asDryRun(), soFar -> {});
+        return Terminal.stops(
+                "This will delete the unpublished events of every channel, "
+                        + preview.outcome().done() + " in all.",
+                out());
     }
 
     @Override

@@ -1,24 +1,55 @@
 package org.eeoutbox.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
 import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Asks the person who has typed the command, if there is one. */
+/** Gives the person who has typed a command, if there is one, the time to stop it. */
 @NullMarked
 final class Terminal {
 
+    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final long POLL_MILLIS = 50;
+
     private Terminal() {}
 
-    /** False without asking if input or output is redirected, or in a CI job, which may have a terminal that nobody watches. */
+    /** False if input or output is redirected, or in a CI job. */
     @SuppressWarnings("SystemConsoleNull") // It can be null before Java 22, and from Java 25.
-    static boolean declines(String question, Map<String, String> environment) {
+    static boolean isPresent(Map<String, String> environment) {
         Console console = System.console();
-        if (console == null || !isTerminal(console) || environment.containsKey("CI")) {
-            return false;
+        return console != null && isTerminal(console) && !environment.containsKey("CI");
+    }
+
+    /** Announces a change, and returns whether somebody has stopped it in time. Any line but "yes" does. */
+    static boolean stops(String announcement, PrintWriter out) {
+        out.print(announcement + " It begins in " + GRACE.toSeconds()
+                + " seconds, unless you press Enter or Ctrl-C. Type yes to continue: ");
+        out.flush();
+        long start = System.nanoTime();
+        try {
+            // A read could not be timed out, and would suspend a background job.
+            while (System.in.available() == 0) {
+                if (System.nanoTime() - start >= GRACE.toNanos()) {
+                    out.println();
+                    return false;
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+            String reply = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+            return reply == null || !reply.strip().equalsIgnoreCase("yes");
+        } catch (IOException hungUp) {
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
         }
-        String reply = console.readLine("%s Type yes to continue: ", question);
-        return reply == null || !reply.strip().equalsIgnoreCase("yes");
     }
 
     /** Java 22 to 24 have a console for redirected streams too. */

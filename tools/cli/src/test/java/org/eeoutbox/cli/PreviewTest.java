@@ -12,9 +12,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,8 +123,15 @@ class PreviewTest {
     /** The options of {@code script}, which provides the terminal, differ on other systems. */
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
-    @CsvSource({"'', '', true, 2", "'', yes, true, 0", "--channel orders, no, false, 1", "</dev/null, no, false, 0"})
-    void aTerminalIsAskedIfThereIsNoFilter(String more, String typed, boolean asks, int left) throws Exception {
+    @CsvSource({
+        "'', , true, 0",
+        "'', '', true, 2",
+        "'', yes, true, 0",
+        "--channel orders, no, false, 1",
+        "</dev/null, no, false, 0"
+    })
+    void aTerminalIsAskedIfThereIsNoFilter(String more, @Nullable String typed, boolean asks, int left)
+            throws Exception {
         String command = "\"$JAVA\" -XX:TieredStopAtLevel=1 " + Outboxctl.class.getName() + " " + DISCARD
                 + "--until now --reason r --yes " + more;
         ProcessBuilder terminal = new ProcessBuilder("script", "-qec", command + "; echo exit=$?", "/dev/null");
@@ -132,11 +141,25 @@ class PreviewTest {
         terminal.environment().put("SHELL", "/bin/sh");
         terminal.environment().remove("CI");
 
-        String screen = output(terminal, typed + "\n");
+        String screen = typed == null ? unattended(terminal) : output(terminal, typed + "\n");
 
         assertThat(screen.contains("Type yes")).as(screen).isEqualTo(asks);
+        assertThat(screen.contains("every channel, 2 in all")).as(screen).isEqualTo(asks);
         assertThat(screen).contains(left == 2 ? "exit=1" : "exit=0");
         assertThat(strings("SELECT id FROM outbox_event")).hasSize(left);
+    }
+
+    /** Keeps the input open, and types nothing. */
+    private static String unattended(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.redirectErrorStream(true).start();
+        try {
+            assertThat(process.waitFor(2, TimeUnit.MINUTES))
+                    .as("the command ends by itself")
+                    .isTrue();
+            return new String(process.getInputStream().readAllBytes(), UTF_8);
+        } finally {
+            process.destroy();
+        }
     }
 
     /** Lets a shell split the output's last line, and runs that. */
