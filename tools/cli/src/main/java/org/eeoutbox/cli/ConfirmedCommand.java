@@ -1,17 +1,14 @@
 package org.eeoutbox.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.log.ShellWord;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -21,7 +18,6 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ConfirmedCommand {
 
     private static final Set<String> REPLACED = Set.of("--dry-run", "--yes");
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+:,./-][\\w@%+:,./=-]*");
 
     private final List<String> words = new ArrayList<>();
     private final Map<String, Instant> times = new TreeMap<>();
@@ -81,21 +77,6 @@ final class ConfirmedCommand {
 
     private static String quote(String argument) {
         // picocli reads @NAME as a file of arguments.
-        String word = argument.startsWith("@") ? "@" + argument : argument;
-        if (PLAIN_WORD.matcher(word).matches()) {
-            return word;
-        }
-        return word.codePoints()
-                .mapToObj(Character::toString)
-                .map(ConfirmedCommand::withinQuotes)
-                .collect(Collectors.joining("", "'", "'"));
-    }
-
-    /** A terminal would obey a control character, so its bytes are written as escapes. */
-    private static String withinQuotes(String character) {
-        if (!Texts.cell(character, 1).equals(character)) {
-            return "'$'" + HexFormat.of().withPrefix("\\x").formatHex(character.getBytes(UTF_8)) + "''";
-        }
-        return character.equals("'") ? "'\\''" : character;
+        return ShellWord.printable(ShellWord.of(argument.startsWith("@") ? "@" + argument : argument));
     }
 }

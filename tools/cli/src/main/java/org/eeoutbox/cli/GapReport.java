@@ -5,6 +5,7 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonValue;
 import java.io.PrintWriter;
 import java.util.List;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +16,7 @@ record GapReport(List<ConsumerGap> gaps) {
     void print(PrintWriter out) {
         for (ConsumerGap gap : gaps) {
             out.println(Texts.cell(gap.explanation(), Integer.MAX_VALUE));
-            gap.command().ifPresent(line -> out.println("  " + Texts.cell(line, Integer.MAX_VALUE)));
+            gap.command().ifPresent(line -> out.println("  " + ShellWord.printable(line)));
         }
     }
 
