@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.spi.InboxCounts;
 
 /** Counts deliveries, and logs those that an operator may want to know of. Safe for use by several threads. */
@@ -73,7 +74,7 @@ final class Deliveries implements InboxCounts {
     private String describe(ReceivedEvent event, String consumer, Arrival arrival) {
         String what =
                 switch (arrival) {
-                    case GAP -> "arrived before its predecessor, sequence " + previous(event);
+                    case GAP -> ReleasedSentences.gap(previous(event));
                     case INVERSION -> "arrived after its successors were processed";
                     case REPEAT -> "is a duplicate and is skipped";
                     case LATE_DUPLICATE -> "is a late duplicate and is skipped";

@@ -17,6 +17,7 @@ import org.eeoutbox.operations.EventInfo;
 public final class ReleasedSentences {
 
     private static final String REJECTED = "Nothing was done. ";
+    private static final String BEFORE_PREDECESSOR = "arrived before its predecessor, sequence ";
     private static final String QUOTE = " discarded it at ";
 
     /** The SQL condition that an audit entry's detail does not record a rejection. */
@@ -29,7 +30,7 @@ public final class ReleasedSentences {
             Pattern.compile("(?:[\\w$]+\\.)*(?:\\w+\\$)*(\\p{Lu}\\w*)\\.\\p{Ll}[\\w$]*(?=: )");
 
     private static final Pattern GAP =
-            Pattern.compile("(?s)OutboxOrderException: .*? arrived before its predecessor, sequence (\\d{1,19})");
+            Pattern.compile("(?s)OutboxOrderException: .*? " + BEFORE_PREDECESSOR + "(\\d{1,19})");
 
     /** A consumer's method as an error names it, and the simple name of its class. */
     public record FailedMethod(String name, String className) {}
@@ -84,6 +85,11 @@ public final class ReleasedSentences {
     public static Optional<FailedMethod> failedMethod(String error) {
         Matcher method = METHOD.matcher(error);
         return method.lookingAt() ? Optional.of(new FailedMethod(method.group(), method.group(1))) : Optional.empty();
+    }
+
+    /** What the inbox says of an event that follows a gap. {@link #missingSequence} reads it. */
+    public static String gap(long missingSequence) {
+        return BEFORE_PREDECESSOR + missingSequence;
     }
 
     /** The sequence that an event waits for, if its error says that the inbox has rejected it for a gap. */
