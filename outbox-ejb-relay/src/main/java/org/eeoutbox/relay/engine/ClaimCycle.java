@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class ClaimCycle {
 
     private static final long ACK_GAP_NANOS = 1_000_000_000;
+    private static final long FIRST_ACK_NANOS = 4_000_000_000L;
     private static final long BACKED_UP_GAP_NANOS = 100_000_000;
     private static final long POOL_CHECK_NANOS = 100_000_000;
     private static final long NOT_EXHAUSTED = -1;
@@ -138,8 +139,7 @@ final class ClaimCycle {
             if (channel.destination().tracksSends()
                     || channel.queue().untilNext(now) == 0
                     || transaction.hasSettled()) {
-                long gap = channel.destination().isBackedUp() ? BACKED_UP_GAP_NANOS : ACK_GAP_NANOS;
-                left = Math.min(left, lastAckAt + gap - now);
+                left = Math.min(left, lastAckAt + maxAckGap(transaction) - now);
             }
             if (!transaction.isBusy() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
                 return;
@@ -147,6 +147,29 @@ final class ClaimCycle {
             transaction.keepAlive(now);
             mailbox.await(Math.min(Math.min(left, POOL_CHECK_NANOS), sender.untilTimeout(now)));
         }
+    }
+
+    /**
+     * How long to wait for the next ack while other work waits for this claim. Another node sends again what a claim leaves unacked,
+     * and a new producer or a busy broker needs seconds. A channel that seems unavailable gets no extra time for its first ack.
+     */
+    private long maxAckGap(ClaimTransaction transaction) {
+        if (channel.destination().isBackedUp()) {
+            return BACKED_UP_GAP_NANOS;
+        }
+        long gap = sender.brokerLatency() + ACK_GAP_NANOS;
+        if (channel.destination().tracksSends()
+                || seemsUnavailable()
+                || transaction.batches().stream().anyMatch(Batch::hasAcks)) {
+            return gap;
+        }
+        return Math.max(gap, FIRST_ACK_NANOS);
+    }
+
+    /** Also if only a part of the channel is silent, since the other aggregates would pay for that with each claim. */
+    private boolean seemsUnavailable() {
+        Send oldest = ledger.oldestSent();
+        return channel.inTrouble() || (oldest != null && oldest.batch.phase() != Batch.Phase.CLAIMED);
     }
 
     private boolean mustFreeConnection(boolean acksOverdue) {

@@ -46,6 +46,7 @@ final class Sender {
     private final boolean pipelines;
     private long deadline;
     private long acks;
+    private long brokerLatency;
     private boolean retryIsNext;
 
     Sender(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox) {
@@ -61,6 +62,11 @@ final class Sender {
 
     long acks() {
         return acks;
+    }
+
+    /** The nanoseconds that the broker's last ack took. Zero before the first one, and for local consumers. */
+    long brokerLatency() {
+        return brokerLatency;
     }
 
     /** Starts the time in which sends may begin: the maximum hold, less a tenth for the settlement. */
@@ -291,6 +297,7 @@ final class Sender {
     private void confirmed(Send send) {
         send.batch.move(send, SendState.ACKED);
         acks++;
+        brokerLatency = destination.tracksSends() ? 0 : send.nanosToAnswer();
         channel.confirmed(send.event.id());
         if (send.claimed.isRetry()) {
             relay.listeners().recovered(send.event);
@@ -300,9 +307,14 @@ final class Sender {
         } else {
             relay.listeners().acked(send.event, send.nanosToAnswer());
         }
-        if (send.successor != null) {
+        if (send.successor != null && hasTimeForAnotherAck()) {
             offer(send.successor);
         }
+    }
+
+    /** Another node would repeat a send that outlasts its claim, so such an event waits for the next claim. */
+    private boolean hasTimeForAnotherAck() {
+        return untilWindowEnds(clock.getAsLong()) > 2 * brokerLatency;
     }
 
     private void failed(Send send, SendResult result, boolean timedOut) {

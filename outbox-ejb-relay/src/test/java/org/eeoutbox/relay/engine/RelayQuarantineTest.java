@@ -293,6 +293,7 @@ class RelayQuarantineTest extends RelayFixture {
                 answers.get(attempt - 2).completeExceptionally(new BrokerException(Trouble.CHANNEL));
             }
             store.append(OTHER, "b" + attempt);
+            pass(Duration.ofSeconds(3), relay); // Most of the wait for the first ack.
             beatUntil(relay, () -> broker.arrived().size() == sends);
             pass(Duration.ofSeconds(10), relay);
         }
@@ -333,6 +334,7 @@ class RelayQuarantineTest extends RelayFixture {
                                     .count()
                             == sends);
             store.append(OTHER, "b" + attempt);
+            pass(Duration.ofSeconds(3), relay); // Most of the wait for the first ack.
             beatUntil(relay, () -> broker.arrived().size() == sends);
             pass(Duration.ofSeconds(10), relay);
         }
