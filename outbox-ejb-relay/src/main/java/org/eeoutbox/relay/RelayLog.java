@@ -55,6 +55,13 @@ public enum RelayLog implements LogMessage {
             "The outbox cannot stop its consumers before the application's EJBs on this version of the server: %s."
                     + " Let an EJB's exceptions propagate from your consumers, or a stop can lose their effects."
                     + " docs/reference/guards.md lists the versions on which it can."),
+    THREADS_WITHHELD(
+            227,
+            Level.ERROR,
+            "For %s, the server has ended each new thread of java:comp/DefaultManagedThreadFactory without running it,"
+                    + " so this node may neither publish nor consume. GlassFish does that while the application or version"
+                    + " that first used the factory is disabled or undeployed. Restart the server."),
+    THREADS_RUN_AGAIN(228, Level.INFO, "The server runs the outbox's threads again."),
     NO_STARTUP(
             209,
             Level.WARNING,

@@ -24,6 +24,7 @@ final class JmsChannel implements BoundChannel {
     private final JmsSettings settings;
     private final DestinationTemplate destination;
     private @Nullable FutureTask<Boolean> probe;
+    private @Nullable Thread probeThread;
 
     JmsChannel(JmsSettings settings, DestinationTemplate destination) {
         this.settings = settings;
@@ -59,7 +60,7 @@ final class JmsChannel implements BoundChannel {
     /** JMS has no connect timeout, so the attempt gets a thread. There is at most one. */
     @Override
     public synchronized boolean probe() {
-        if (probe == null || probe.isDone()) {
+        if (probe == null || probe.isDone() || probeThread == null || !probeThread.isAlive()) {
             FutureTask<Boolean> next = new FutureTask<>(() -> {
                 try (Connection connection = new Provider(settings).connect()) {
                     connection.createSession().close();
@@ -68,7 +69,8 @@ final class JmsChannel implements BoundChannel {
                     return true;
                 }
             });
-            ServerThreads.factory().newThread(next).start();
+            probeThread = ServerThreads.factory().newThread(next);
+            probeThread.start();
             probe = next;
         }
         try {

@@ -113,9 +113,12 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         }
         FutureTask<Optional<JmsSettings>> check = new FutureTask<>(
                 () -> incoming.stream().filter(JmsConnector::lacksTransactions).findFirst());
-        ServerThreads.factory().newThread(check).start();
+        Thread thread = ServerThreads.factory().newThread(check);
+        thread.start();
         try {
-            check.get(CHECK_SECONDS, TimeUnit.SECONDS).ifPresent(settings -> {
+            // Waiting for the result would take the whole time if the server dropped the thread.
+            TimeUnit.SECONDS.timedJoin(thread, CHECK_SECONDS);
+            check.get(0, TimeUnit.SECONDS).ifPresent(settings -> {
                 throw settings.withoutTransactions();
             });
         } catch (ExecutionException | TimeoutException unavailable) {

@@ -114,7 +114,8 @@ public final class DeliveryEngine {
         CrashGuard crashes = new CrashGuard(record, this::eventName);
         CallFailureClassifier classifier =
                 new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
-        PoolReserve pool = new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads), nanoClock);
+        PoolReserve pool =
+                new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads.retrying()), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
             var admission = new CallAdmission(limits, pool, nanoClock);

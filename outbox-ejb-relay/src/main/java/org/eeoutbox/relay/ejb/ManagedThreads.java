@@ -1,10 +1,10 @@
 package org.eeoutbox.relay.ejb;
 
 import jakarta.enterprise.concurrent.ContextService;
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
 import javax.management.ObjectName;
@@ -16,17 +16,32 @@ import org.eeoutbox.relay.node.Host;
  */
 final class ManagedThreads implements Host {
 
-    private final ManagedThreadFactory threads;
+    private final DroppedThreads threads;
     private final ContextService contexts;
 
-    ManagedThreads(ManagedThreadFactory threads, ContextService contexts) {
+    ManagedThreads(DroppedThreads threads, ContextService contexts) {
         this.threads = threads;
         this.contexts = contexts;
     }
 
     @Override
     public Thread newThread(Runnable worker) {
-        return threads.newThread(worker);
+        return threads.newThread(worker, false);
+    }
+
+    @Override
+    public ThreadFactory retrying() {
+        return work -> threads.newThread(work, true);
+    }
+
+    @Override
+    public void replaceDroppedThreads() {
+        threads.check();
+    }
+
+    @Override
+    public boolean withholdsThreads() {
+        return threads.areWithheld();
     }
 
     /** Each worker gets a context of its own, since Payara notes in it what its thread uses. */

@@ -73,7 +73,8 @@ public abstract class RelayTimer {
     @PostConstruct
     void start() {
         ManagedThreads host = new ManagedThreads(
-                threads == null ? unnamedThreads : threads, contexts == null ? unnamedContexts : contexts);
+                new DroppedThreads(threads == null ? unnamedThreads : threads, System::nanoTime),
+                contexts == null ? unnamedContexts : contexts);
         running.holdConsumers();
         node = running.start(plan, beans, host, this::repeat);
         hooks.whenStarted(running::releaseConsumers);

@@ -48,7 +48,7 @@ public final class PoolProbe {
         Executor context = threads.parts();
         // Queries never overlap, but one may start just before the previous query's thread is idle.
         Executor cachedThread = new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, IDLE_MILLIS, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), threads);
+                0, Integer.MAX_VALUE, IDLE_MILLIS, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), threads.retrying());
         return new PoolProbe(() -> context.execute(() -> store.pending(Set.of())), cachedThread, nanoClock, TIMEOUT);
     }
 

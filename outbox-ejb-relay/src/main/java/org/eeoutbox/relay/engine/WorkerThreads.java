@@ -16,4 +16,12 @@ public interface WorkerThreads extends ThreadFactory {
     default Executor parts() {
         return Runnable::run;
     }
+
+    /**
+     * For callers that do not replace a dead thread themselves. If the server ends one of these threads without running its work,
+     * the work runs later on another thread. So only the work itself knows which thread to join or interrupt.
+     */
+    default ThreadFactory retrying() {
+        return this;
+    }
 }

@@ -19,10 +19,16 @@ import org.jspecify.annotations.NullMarked;
  * @param relay empty if the node only stores events
  * @param wal how the resource adapter follows the WAL, if there is one
  * @param ignoredKeys the keys under {@code mp.messaging} that have no effect
+ * @param threadsWithheld whether the server drops all of the node's new threads
  */
 @NullMarked
 public record NodeStatus(
-        Optional<Relay> relay, Stores stores, Consumers consumers, Optional<String> wal, List<IgnoredKey> ignoredKeys) {
+        Optional<Relay> relay,
+        Stores stores,
+        Consumers consumers,
+        Optional<String> wal,
+        List<IgnoredKey> ignoredKeys,
+        boolean threadsWithheld) {
 
     /** The relay's part. It is read on demand, because a question about the channels starts probes of their brokers. */
     public record Relay(Vitals vitals, RecentActivity activity) {

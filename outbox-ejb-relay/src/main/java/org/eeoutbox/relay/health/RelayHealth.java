@@ -18,9 +18,13 @@ final class RelayHealth {
 
     private RelayHealth() {}
 
-    /** DOWN if the heartbeat has stalled, or if only a restart can repair an incoming channel. */
+    /** DOWN if the heartbeat has stalled, if the server withholds its threads, or if only a restart can repair an incoming channel. */
     static Verdict live(NodeStatus node) {
         Verdict verdict = ofRelay(node, Vitals::live);
+        if (node.threadsWithheld()) {
+            verdict = new Verdict(false, verdict.data())
+                    .with("threads", "the server does not run them; restart it (OUTBOX-227)");
+        }
         for (IncomingStatus status : node.consumers().incoming()) {
             verdict = status.needsRestart() ? with(verdict, status, false) : verdict;
         }

@@ -30,6 +30,14 @@ public interface Host extends WorkerThreads {
         return false;
     }
 
+    /** Starts the work of {@linkplain #retrying retrying} threads again if the server has dropped them. Called with each tick. */
+    default void replaceDroppedThreads() {}
+
+    /** Whether the server has dropped every new thread for so long that it needs a restart. */
+    default boolean withholdsThreads() {
+        return false;
+    }
+
     /** The default store, given the application's bean. */
     default OutboxStore store(Supplier<OutboxStore> bean) {
         return bean.get();

@@ -35,6 +35,7 @@ public final class Node {
 
     private final ChannelDeployment plan;
     private final NodeParts parts;
+    private final Host host;
     private final Optional<DeliveryEngine> delivery;
     private final ReceiverWatch receivers;
     private final Optional<Stores> tenantStores;
@@ -60,6 +61,7 @@ public final class Node {
     private Node(NodeParts parts, Host host) {
         this.plan = parts.plan();
         this.parts = parts;
+        this.host = host;
         Optional<RelaySettings> settings = plan.settings();
         Optional<RelaySettings> relaying =
                 settings.filter(any -> !plan.channels().isEmpty());
@@ -119,7 +121,9 @@ public final class Node {
         if (publishing.isPresent()) {
             return Optional.of(runtime.heartbeat());
         }
-        return hasExternalReader() || delivery.isPresent() ? Optional.of(DEFAULT_TICK) : Optional.empty();
+        return hasExternalReader() || delivery.isPresent() || tenantStores.isPresent()
+                ? Optional.of(DEFAULT_TICK)
+                : Optional.empty();
     }
 
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
@@ -127,6 +131,7 @@ public final class Node {
         if (stopping) {
             return;
         }
+        host.replaceDroppedThreads();
         delivery.ifPresent(DeliveryEngine::releaseDueRetries);
         delivery.ifPresent(DeliveryEngine::logStoppedConsumers);
         if (publishing.isPresent()) {
@@ -241,7 +246,8 @@ public final class Node {
                         delivery.map(DeliveryEngine::slowCalls).orElse(List.of()),
                         delivery.map(DeliveryEngine::stalledConsumers).orElse(List.of())),
                 walState,
-                plan.ignoredKeys());
+                plan.ignoredKeys(),
+                host.withholdsThreads());
     }
 
     /** Stops within {@code outbox.relay.stop-grace}. A further call only waits for the first. */

@@ -65,7 +65,7 @@ final class Publishing {
         figures.backlog().includeIfRegistered(channelsWithoutParking(), figures.backlog());
         var surroundings = new Vitals.Surroundings(
                 host::nanoTime,
-                host,
+                host.retrying(),
                 channel -> plan.bound(channel).map(BoundChannel::probe).orElse(true),
                 settings.heartbeat(),
                 host::isSuspended);

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.stores;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.eeoutbox.relay.RelayLog;
 
@@ -22,8 +23,18 @@ final class BackgroundTask {
 
     /** {@code ended} runs once the chore no longer {@linkplain #isRunning is running}. */
     static BackgroundTask start(StoreRuntime runtime, Runnable work, Runnable ended) {
-        BackgroundTask chore = new BackgroundTask(runtime.now());
-        Thread thread = runtime.threads().newThread(() -> {
+        return start(runtime.threads(), runtime.now(), work, ended);
+    }
+
+    /** For work that nobody starts again if the server drops its thread. */
+    static BackgroundTask startRetrying(StoreRuntime runtime, Runnable work) {
+        return start(runtime.threads().retrying(), runtime.now(), work, () -> {});
+    }
+
+    private static BackgroundTask start(ThreadFactory threads, long now, Runnable work, Runnable ended) {
+        BackgroundTask chore = new BackgroundTask(now);
+        Thread thread = threads.newThread(() -> {
+            chore.running = List.of(Thread.currentThread());
             try {
                 work.run();
             } catch (RuntimeException | Error e) {

@@ -88,10 +88,10 @@ public final class StoreRunner {
      * @throws org.eeoutbox.OutboxConfigurationException if the default store's tables do not fit; nothing is started then
      */
     public void start(Optional<StoreRelays> relays) {
-        first = relays.map(parts -> StoreRelay.first(parts, work -> BackgroundTask.start(runtime, work, () -> {})));
+        first = relays.map(parts -> StoreRelay.first(parts, work -> BackgroundTask.startRetrying(runtime, work)));
         first.ifPresent(relay -> relay.engine().start());
         if (listsStores) {
-            supervisor = BackgroundTask.start(runtime, this::run, () -> {});
+            supervisor = BackgroundTask.startRetrying(runtime, this::run);
         }
     }
 

@@ -2,8 +2,8 @@ package org.eeoutbox.relay.stores;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
+import org.eeoutbox.relay.engine.WorkerThreads;
 
 /**
  * The threads and times with which listed stores are served.
@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * @param stopGrace how long a stopping relay waits for acks
  */
 public record StoreRuntime(
-        ThreadFactory threads,
+        WorkerThreads threads,
         LongSupplier nanoClock,
         Duration heartbeat,
         Optional<Duration> idlePoll,

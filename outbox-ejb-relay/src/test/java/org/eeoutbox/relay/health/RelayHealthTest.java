@@ -21,7 +21,21 @@ class RelayHealthTest {
     private List<IgnoredKey> ignored = List.of();
 
     private NodeStatus status() {
-        return new NodeStatus(Optional.empty(), stores, consumers, Optional.empty(), ignored);
+        return new NodeStatus(Optional.empty(), stores, consumers, Optional.empty(), ignored, false);
+    }
+
+    @Test
+    void aNodeWhoseThreadsAreWithheldIsNotLive() {
+        Verdict verdict = RelayHealth.live(new NodeStatus(
+                Optional.empty(),
+                new NodeStatus.Stores(true, List.of()),
+                new NodeStatus.Consumers(List.of(), true, List.of(), List.of()),
+                Optional.empty(),
+                List.of(),
+                true));
+
+        assertThat(verdict.up()).isFalse();
+        assertThat(verdict.data().get("threads")).contains("restart", "OUTBOX-227");
     }
 
     @Test

@@ -141,7 +141,8 @@ class SickConsumerHealthTest {
                 new NodeStatus.Stores(true, List.of()),
                 new NodeStatus.Consumers(List.of(), true, List.of(), List.of(stalled)),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                false);
 
         assertThat(RelayHealth.channels(node).up()).isTrue();
         assertThat(RelayHealth.channels(node).data()).containsEntry("stalled web", "A call has not returned.");

@@ -63,11 +63,12 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
      * @param threads creates the loop's thread and the delivery thread
      */
     public void start(ThreadFactory threads) {
-        ExecutorService executor = Executors.newSingleThreadExecutor(threads);
-        // Not with the first message: GlassFish drops a managed thread that starts while it records the deployment.
+        ThreadFactory retrying = new RetryingThreads(threads, status);
+        ExecutorService executor = Executors.newSingleThreadExecutor(retrying);
+        // Not with the first message, which would wait if the server dropped the thread.
         executor.execute(() -> {});
         delivery = executor;
-        Thread started = threads.newThread(() -> run(executor));
+        Thread started = retrying.newThread(() -> run(executor));
         thread = started;
         status.started();
         started.start();
@@ -170,6 +171,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     }
 
     private void run(ExecutorService executor) {
+        thread = Thread.currentThread();
         try {
             Duration backoff = FIRST_DELAY;
             while (isRunning()) {
@@ -189,7 +191,8 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
             // The flag stays clear, so that the receiver can close.
         } finally {
             end("Its thread has ended. Restart the application.", false);
-            executor.shutdown();
+            // As a task, since the executor cannot wake a thread that has replaced a dropped one.
+            executor.execute(executor::shutdown);
             receiver.close();
         }
     }

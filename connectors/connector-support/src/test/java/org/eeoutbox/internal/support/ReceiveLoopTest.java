@@ -139,6 +139,38 @@ class ReceiveLoopTest {
                 .containsExactlyInAnyOrder("error", "finish", "close", "released");
     }
 
+    @Test
+    void droppedThreadsAreReportedAndReplacedAndTheirReplacementsEndWithTheLoop() throws InterruptedException {
+        stop();
+        calls.clear();
+        StatusReporter nextStatus = channels.register("orders");
+        var next = new ReceiveLoop<>(new Scripted(), this::onNext, failure -> calls.add("error"), nextStatus);
+        Semaphore drops = new Semaphore(2);
+        Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+        try {
+            next.start(work -> {
+                Thread thread = new Thread(drops.tryAcquire() ? () -> {} : work);
+                threads.add(thread);
+                return thread;
+            });
+            expect("open");
+            assertThat(nextStatus.current().detail()).contains("does not run the channel's threads");
+
+            next.request(1);
+            messages.add("first");
+            next.wake();
+            expect("first");
+        } finally {
+            next.stopAndWait(Duration.ofMinutes(1));
+        }
+
+        assertThat(calls).containsExactly("finish", "close", "released");
+        for (Thread thread : threads) {
+            MINUTES.timedJoin(thread, 1);
+        }
+        assertThat(threads).hasSize(4).noneMatch(Thread::isAlive);
+    }
+
     private void fetch(String... texts) {
         fetches.add(() -> {
             messages.addAll(List.of(texts));

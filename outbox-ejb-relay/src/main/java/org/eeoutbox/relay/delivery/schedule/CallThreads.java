@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.delivery.schedule;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -7,7 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
@@ -25,8 +29,10 @@ public final class CallThreads {
 
     private final int concurrency;
     private final int spare;
-    private final WorkerThreads factory;
-    private final Set<Thread> threads = new HashSet<>();
+    private final ThreadFactory factory;
+
+    /** Each reference changes if the server drops its thread and another takes over. */
+    private final Set<AtomicReference<Thread>> threads = new HashSet<>();
 
     /** A container context for each thread that may exist. They are created in advance, since that takes a thread of the application. */
     private final Deque<Executor> contexts = new ArrayDeque<>();
@@ -49,7 +55,7 @@ public final class CallThreads {
     public CallThreads(int concurrency, int spare, int mostDedicated, WorkerThreads factory) {
         this.concurrency = concurrency;
         this.spare = spare;
-        this.factory = factory;
+        this.factory = factory.retrying();
         for (int i = 0; i < shared() + mostDedicated; i++) {
             contexts.add(factory.parts());
         }
@@ -96,7 +102,7 @@ public final class CallThreads {
     }
 
     List<Thread> all() {
-        return List.copyOf(threads);
+        return threads.stream().map(thread -> requireNonNull(thread.get())).toList();
     }
 
     /** How many jobs may run at once. */
@@ -110,9 +116,7 @@ public final class CallThreads {
         while (threads.size() < wanted() && !contexts.isEmpty()) {
             Executor context = contexts.remove();
             try {
-                Thread thread = factory.newThread(() -> work.accept(context));
-                thread.start();
-                threads.add(thread);
+                threads.add(start(() -> work.accept(context)));
             } catch (RuntimeException | OutOfMemoryError e) {
                 contexts.add(context);
                 onFailure.accept(e);
@@ -120,6 +124,17 @@ public final class CallThreads {
             }
         }
         return true;
+    }
+
+    private AtomicReference<Thread> start(Runnable work) {
+        AtomicReference<Thread> current = new AtomicReference<>();
+        Thread first = factory.newThread(() -> {
+            current.set(Thread.currentThread());
+            work.run();
+        });
+        current.set(first);
+        first.start();
+        return current;
     }
 
     /** Waits for threads to end, at most until a {@link System#nanoTime()}. Call it without the lock. */
@@ -140,7 +155,7 @@ public final class CallThreads {
 
     /** Removes the current thread from the threads that run jobs. */
     void leave() {
-        threads.remove(Thread.currentThread());
+        threads.removeIf(thread -> Thread.currentThread().equals(thread.get()));
     }
 
     /** The current thread ends, and another may use its context. */
