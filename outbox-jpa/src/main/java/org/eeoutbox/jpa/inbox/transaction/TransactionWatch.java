@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 @TransactionWatched
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_AFTER + 90)
+@SuppressWarnings("serial") // The fields hold CDI's client proxies, which are serializable.
 public class TransactionWatch implements Serializable {
 
     private static final long serialVersionUID = 1L;
