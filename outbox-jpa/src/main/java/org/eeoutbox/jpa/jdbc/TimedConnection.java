@@ -30,6 +30,7 @@ final class TimedConnection implements InvocationHandler {
     private final Connection driver;
     private final AdaptiveTimeout timeout;
     private final boolean sharesTimer;
+    private final boolean setsTimeout;
     private long lastCallAt;
 
     /** Each statement runs between two calls of its connection, so none has taken longer than this. */
@@ -37,25 +38,40 @@ final class TimedConnection implements InvocationHandler {
 
     private boolean closed;
 
-    private TimedConnection(Connection connection, Connection driver, AdaptiveTimeout timeout, boolean sharesTimer) {
+    private TimedConnection(
+            Connection connection,
+            Connection driver,
+            AdaptiveTimeout timeout,
+            boolean sharesTimer,
+            boolean setsTimeout) {
         this.connection = connection;
         this.driver = driver;
         this.timeout = timeout;
         this.sharesTimer = sharesTimer;
+        this.setsTimeout = setsTimeout;
         this.lastCallAt = timeout.nanoTime();
     }
 
-    /** Leaves a connection alone that has a timeout, refuses one, or may belong to the application's transaction. */
+    /**
+     * Leaves a connection alone that refuses a timeout, or may belong to the application's transaction. One that has a timeout keeps
+     * it, and only gets the shared {@link QueryTimer}.
+     */
     static Connection of(Connection connection, AdaptiveTimeout timeout) {
         Connection driver;
         boolean sharesTimer;
+        boolean setsTimeout;
         try {
             driver = DriverConnection.of(connection).orElse(null);
-            if (driver == null || driver.getNetworkTimeout() != 0 || !connection.getAutoCommit()) {
+            if (driver == null || !connection.getAutoCommit()) {
                 return connection;
             }
             sharesTimer = QueryTimer.suits(driver);
-            driver.setNetworkTimeout(SAME_THREAD, timeout.millis());
+            setsTimeout = driver.getNetworkTimeout() == 0;
+            if (setsTimeout) {
+                driver.setNetworkTimeout(SAME_THREAD, timeout.millis());
+            } else if (!sharesTimer) {
+                return connection;
+            }
         } catch (SQLException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not set a read timeout on a connection.", e);
             return connection;
@@ -63,7 +79,7 @@ final class TimedConnection implements InvocationHandler {
         return (Connection) Proxy.newProxyInstance(
                 TimedConnection.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                new TimedConnection(connection, driver, timeout, sharesTimer));
+                new TimedConnection(connection, driver, timeout, sharesTimer, setsTimeout));
     }
 
     /** The timer for a statement of any connection. Empty if the driver is to enforce the query timeout. */
@@ -82,7 +98,7 @@ final class TimedConnection implements InvocationHandler {
         long now = timeout.nanoTime();
         longestGapNanos = Math.max(longestGapNanos, now - lastCallAt);
         lastCallAt = now;
-        if (!closed && method.getName().equals("close")) {
+        if (setsTimeout && !closed && method.getName().equals("close")) {
             closed = true;
             restore();
         }

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outbox's own read timeout, in a pool of one connection that has none and that resets nothing. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -148,13 +150,15 @@ abstract class ReadTimeoutContract {
         assertThat(physical.getNetworkTimeout()).isZero();
     }
 
-    @Test
-    void timerThreadsDoNotGrowWithThePool() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60_000})
+    void timerThreadsDoNotGrowWithThePool(int socketTimeout) throws SQLException {
         DataSource timed = TimedSource.forRelay(pool);
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Connection> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 12; i++) {
+                physical.setNetworkTimeout(Runnable::run, socketTimeout);
                 query(timed, "SELECT 1");
                 idle.add(physical);
                 physical = open();
