@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -21,10 +20,9 @@ public interface RelayDialect {
 
     /** Checks the isolation level of the relay's pool, unless the dialect sets it for each transaction. */
     default void requireReadCommitted(Connection connection) throws SQLException {
-        if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_COMMITTED) {
-            throw new OutboxConfigurationException("The relay's connections do not run at READ COMMITTED. Change"
-                    + " the pool's isolation level, or give the relay its own pool"
-                    + " (outbox.relay.datasource).");
+        int level = connection.getTransactionIsolation();
+        if (level != Connection.TRANSACTION_READ_COMMITTED) {
+            throw IsolationLevels.refusal(level);
         }
     }
 

@@ -130,8 +130,10 @@ final class Doctor {
         try {
             dialect.requireReadCommitted(sql.connection());
             if (dialect.advice(sql.connection()).isPresent()) {
-                findings.add(
-                        Finding.warning(problem + "Concurrent transactions of one aggregate are rolled back.", fix));
+                String effect = sql.connection().getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED
+                        ? "Transactions can read changes that are later rolled back."
+                        : "Concurrent transactions of one aggregate are rolled back.";
+                findings.add(Finding.warning(problem + effect, fix));
             }
         } catch (OutboxConfigurationException e) {
             findings.add(Finding.warning(problem + "The relay rejects such connections.", fix));

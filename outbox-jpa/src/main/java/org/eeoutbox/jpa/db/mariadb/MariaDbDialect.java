@@ -52,7 +52,7 @@ public final class MariaDbDialect extends InnoDbDialect {
     @Override
     public Optional<String> advice(Connection connection) throws SQLException {
         if (connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
-            return Optional.empty();
+            return super.advice(connection);
         }
         String enabled = "SHOW SESSION VARIABLES WHERE variable_name = 'innodb_snapshot_isolation' AND value = 'ON'";
         return Sql.verbatim(connection).exists(enabled)

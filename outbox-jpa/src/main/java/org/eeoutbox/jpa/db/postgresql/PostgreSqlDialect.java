@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.IsolationLevels;
 import org.eeoutbox.jpa.dialect.RelayDialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -100,6 +102,15 @@ public final class PostgreSqlDialect implements Dialect {
                 + " retry such transactions.");
     }
 
+    /** PostgreSQL runs READ UNCOMMITTED as READ COMMITTED. */
+    @Override
+    public void requireReadCommitted(Connection connection) throws SQLException {
+        int level = connection.getTransactionIsolation();
+        if (level > Connection.TRANSACTION_READ_COMMITTED) {
+            throw IsolationLevels.refusal(level);
+        }
+    }
+
     /** Behind a transaction pooler, a session's level would stay with the server connection, for the next client. */
     @Override
     public boolean beginReadCommitted(Connection connection, Duration idleTimeout) throws SQLException {
@@ -107,7 +118,7 @@ public final class PostgreSqlDialect implements Dialect {
         String begin =
                 "SELECT current_setting('transaction_isolation'), " + PostgreSqlClaimReader.idleLimit(idleTimeout);
         connection.setAutoCommit(false);
-        if (!sql.strings(begin).contains("read committed")) {
+        if (Collections.disjoint(sql.strings(begin), List.of("read committed", "read uncommitted"))) {
             connection.rollback();
             sql.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
             sql.exists(begin);

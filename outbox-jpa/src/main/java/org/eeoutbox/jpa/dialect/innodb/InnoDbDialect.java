@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.dialect.IsolationLevels;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Names;
@@ -128,6 +129,13 @@ public abstract class InnoDbDialect implements Dialect {
     /** Any level will do, because {@link #begin} sets it. */
     @Override
     public void requireReadCommitted(Connection connection) {}
+
+    @Override
+    public Optional<String> advice(Connection connection) throws SQLException {
+        return connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED
+                ? Optional.of(IsolationLevels.DIRTY_READS)
+                : Optional.empty();
+    }
 
     /** MariaDB 12 names the values of read_only. Aurora's readers set only InnoDB's variable. */
     @Override
