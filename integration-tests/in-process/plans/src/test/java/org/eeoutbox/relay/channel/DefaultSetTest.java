@@ -33,8 +33,8 @@ class DefaultSetTest {
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
-    void withoutTheKeyEveryDefaultIsThatOfRelease8() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/release-8/outbox-api.jar")
+    void withoutTheKeyEveryDefaultIsThatOfRelease9() throws Exception {
+        URL jar = Path.of("../../../compatibility/api/release-9/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();
