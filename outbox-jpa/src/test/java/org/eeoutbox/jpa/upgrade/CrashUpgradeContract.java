@@ -14,7 +14,7 @@ import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
 import org.junit.jupiter.api.Test;
 
 /** Today's store reads what release 8 left when it crashed during a rolling release. */
-abstract class CrashUpgradeContract extends UpgradedTables {
+abstract class CrashUpgradeContract extends CatchUpUpgradeContract {
 
     CrashUpgradeContract(String product) {
         super(product);

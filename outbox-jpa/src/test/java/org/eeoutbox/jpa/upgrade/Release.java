@@ -9,8 +9,9 @@ enum Release {
     FIFTH("b5f81a92", 6),
     SIXTH("fa31292d", 7),
     SEVENTH("d9af9800", 7),
-    /** Recorded only with the data that is new in it. */
-    EIGHTH("22c2b8da", 8);
+    /** This and the later releases are recorded only with the data that is new in them. */
+    EIGHTH("22c2b8da", 8),
+    NINTH("6c926498", 8);
 
     final String commit;
     final int schemaVersion;

@@ -91,6 +91,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What an application stored whose new consumer is catching up. */
+    static ReleasedData ofCatchUp(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-catch-up.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;
