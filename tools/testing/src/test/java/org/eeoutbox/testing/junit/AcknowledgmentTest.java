@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("smoke")
 public class AcknowledgmentTest {
 
+    private static final List<Thread.State> WAITS = List.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+
     @Outboxed(aggregate = "job", type = "job", channel = "jobs")
     public record Job(@AggregateId String id) {}
 
@@ -47,7 +49,7 @@ public class AcknowledgmentTest {
             }
             Thread caller = Thread.currentThread();
             new Thread(() -> {
-                        await().until(() -> relayed.isDone() || caller.getState() == Thread.State.TIMED_WAITING);
+                        await().until(() -> relayed.isDone() || WAITS.contains(caller.getState()));
                         job.nack(new IllegalStateException("The work has failed."));
                         nacked.complete(null);
                     })
