@@ -52,6 +52,17 @@ public final class PostgreSqlServer implements DatabaseServer {
         return server;
     }
 
+    /** For a test of a setting that only new sessions get. */
+    public void withoutPools(Runnable test) {
+        boolean before = pooled;
+        pooled = false;
+        try {
+            test.run();
+        } finally {
+            pooled = before;
+        }
+    }
+
     /** For other databases, users and connection properties. */
     public Postgres embedded() {
         return postgres;

@@ -13,7 +13,7 @@ class PostgreSqlParkingIT extends TenantErasureContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
     }
 
     @Override
@@ -33,9 +33,9 @@ class PostgreSqlParkingIT extends TenantErasureContract {
 
     @Test
     void aReadOnlyDatabaseIsUnavailableToConsumers() {
-        assertAvailableUnless(
+        postgres.withoutPools(() -> assertAvailableUnless(
                 postgres.superuser(),
                 "ALTER DATABASE postgres SET default_transaction_read_only = on",
-                "BEGIN READ WRITE; ALTER DATABASE postgres RESET default_transaction_read_only; COMMIT");
+                "BEGIN READ WRITE; ALTER DATABASE postgres RESET default_transaction_read_only; COMMIT"));
     }
 }

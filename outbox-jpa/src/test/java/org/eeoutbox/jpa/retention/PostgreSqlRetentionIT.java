@@ -33,7 +33,7 @@ class PostgreSqlRetentionIT extends SharedTablesContract {
 
     @BeforeAll
     static void start() {
-        postgres = PostgreSqlServer.start();
+        postgres = PostgreSqlServer.startPooled();
         postgres.install();
         postgres.as("outbox_relay");
     }
