@@ -14,7 +14,6 @@
   <description>The profiles all, smoke, full, lint and demo add these to the build, and so does -Dit.test.</description>
 
   <properties>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -49,4 +48,14 @@
     <module>benchmarks/namastack</module>
     <module>benchmarks</module>
   </modules>
+
+  <profiles>
+    <profile>
+      <!-- The default tier does not build these modules, so the smoke tier has all of their unit tests. -->
+      <id>smoke</id>
+      <properties>
+        <unit.tags>${all.tags}</unit.tags>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -3,18 +3,15 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-examples</artifactId>
   <packaging>pom</packaging>
   <name>EE Outbox examples</name>
   <description>EE Outbox examples.</description>
-
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
 
   <modules>
     <module>migrations</module>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-benchmarks-peers</artifactId>
@@ -22,7 +22,6 @@
     <hikari.version>5.1.0</hikari.version>
     <!-- The peers bring what they bring; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

@@ -14,7 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.connector.support</automatic.module.name>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -14,8 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.jms</automatic.module.name>
-    <it.smoke>ArtemisIT, ReceiverIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -14,8 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.kafka</automatic.module.name>
-    <it.smoke>PipelineOrderIT, ConnectionAdviceIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

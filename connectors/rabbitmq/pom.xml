@@ -14,13 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.rabbitmq</automatic.module.name>
-    <it.smoke>
-      RabbitConnectorIT#aMissingExchange*+aMessageThatTheClientRefuses*+aBlockedConnection*,
-      RabbitConnectorIT#aNack*+aHeldSuccessor*+aLateAck*+aMessageThatKeeps*+aSecondNode*,
-      RabbitConnectorIT#aConsumerGetsWhatWasPublished*+aStreamIsRefused*+aDeletedExchange*+reject*,
-      RabbitContractIT#anUnroutableEvent*+oversizedEventsCostOthers*
-    </it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>
@@ -138,14 +131,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <!-- Failsafe's includes cannot name methods. -->
-        <it.test>${it.smoke}</it.test>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -13,7 +13,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.examples.migrations</automatic.module.name>
-    <it.smoke>ProductionPathPostgreSqlIT</it.smoke>
     <flyway.version>13.13.0</flyway.version>
     <!-- The last release under the Apache licence. -->
     <liquibase.version>4.33.0</liquibase.version>

@@ -3,19 +3,15 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-example-tenants</artifactId>
   <packaging>war</packaging>
   <name>EE Outbox example: tenants</name>
   <description>A shop for several tenants on WildFly.</description>
-
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
 
   <dependencies>
     <dependency>

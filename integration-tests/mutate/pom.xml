@@ -4,8 +4,9 @@
 
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>outbox-integration-tests</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-mutate</artifactId>

@@ -13,11 +13,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.ra</automatic.module.name>
-    <it.smoke>
-      FollowerIT#theOrderIsThatOfTheCommits*+aBatchThatIsNotTaken*+aKilledSender*+aCrashOfTheServer*,
-      SlotIT#aSlotThatIsDropped*+theAdvisedStatements*
-    </it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>
@@ -80,13 +75,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <!-- Failsafe's includes cannot name methods. -->
-        <it.test>${it.smoke}</it.test>
-      </properties>
-    </profile>
     <profile>
       <!-- The same on the other versions, one after the other. -->
       <id>full</id>

@@ -14,7 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.starter.ear</automatic.module.name>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -14,8 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.cli</automatic.module.name>
-    <it.smoke>RunnableJarIT, OutboxctlMySqlIT, DoctorPostgreSqlIT, RunbookIT, UpgradePagesIT, EraseCommandIT, PrintedAdviceIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -14,8 +14,6 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.console</automatic.module.name>
-    <it.smoke>PrivilegeNoticeIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

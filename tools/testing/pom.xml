@@ -16,8 +16,6 @@
     <automatic.module.name>org.eeoutbox.testing.junit</automatic.module.name>
     <agroal.version>2.8</agroal.version>
     <javadoc.lint>all</javadoc.lint>
-    <it.smoke>*IT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

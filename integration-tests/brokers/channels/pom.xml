@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>outbox-integration-tests</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-channels</artifactId>
@@ -15,20 +15,9 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.channels</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>
-      Amqp*IT, KafkaChannelIT, JmsLoopbackIT, RabbitLoopbackIT,
-      !AmqpChannelIT#outageAfterOutage*, !KafkaChannelIT#outageAfterOutage*,
-      OutboxKafkaConsumerIT#afterARevocation*+anOrderlyStop*+anAbortedTransaction*+autoCommit*+aDeletedTopic*+aNackedRecord*,
-      OutboxKafkaPositionsIT#aNewClientGoesOn*,
-      SmallRyeKafkaConsumerIT#aFormerOwner*+anOrderlyStop*+aRecordOfAnAbortedTransaction*+autoCommit*
-    </it.smoke>
-    <it.smoke.outbox-kafka>OutboxKafkaChannelIT</it.smoke.outbox-kafka>
-    <excludedGroups>slow</excludedGroups>
     <!-- The client of WildFly 39. -->
     <kafka.old.version>3.9.1</kafka.old.version>
-    <kafka.old.phase>integration-test</kafka.old.phase>
-    <kafka.old.tests>KafkaChannelIT#batchesAbove*</kafka.old.tests>
+    <kafka.old.phase>none</kafka.old.phase>
   </properties>
 
   <dependencies>
@@ -191,7 +180,8 @@
             </goals>
             <phase>${kafka.old.phase}</phase>
             <configuration>
-              <test>${kafka.old.tests}</test>
+              <groups>old-client</groups>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
               <reportNameSuffix>old-client</reportNameSuffix>
               <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-old-client.xml</summaryFile>
               <classpathDependencyExcludes>org.apache.kafka:kafka-clients</classpathDependencyExcludes>
@@ -222,52 +212,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <excludedGroups/>
-        <kafka.old.tests>*KafkaChannelIT#batchesAbove*, OutboxKafkaPositionsIT</kafka.old.tests>
-      </properties>
-    </profile>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <!-- A shorter run for smallrye-kafka; the login tests run on outbox-kafka. -->
-        <excludedGroups>slow, login</excludedGroups>
-        <!-- Failsafe's includes cannot name methods. -->
-        <it.test>${it.smoke}</it.test>
-        <kafka.old.phase>none</kafka.old.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>outbox-kafka</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <test>${it.smoke.outbox-kafka}</test>
-                  <excludedGroups>slow</excludedGroups>
-                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-outbox-kafka.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>it.test</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups/>
-        <kafka.old.phase>none</kafka.old.phase>
+        <kafka.old.phase>integration-test</kafka.old.phase>
       </properties>
     </profile>
   </profiles>

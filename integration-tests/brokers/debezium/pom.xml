@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>outbox-integration-tests</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-debezium</artifactId>
@@ -15,11 +15,9 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.debezium</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <debezium.version>3.6.1.Final</debezium.version>
     <!-- This Debezium brings Kafka Connect 4.3, which needs a client of its own version. -->
     <kafka.version>4.3.1</kafka.version>
-    <it.smoke>DebeziumIT,ReaderWarningsIT</it.smoke>
   </properties>
 
   <dependencies>

@@ -15,8 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.delivery</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>*IT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

@@ -15,7 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.plans</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencies>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>outbox-integration-tests</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-reprocess</artifactId>
@@ -15,7 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.reprocess</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>StatusAdviceIT,PostgreSqlReleaseIT,CrashLoopIT,DayOfAttemptsIT,ViewReplicasIT,HangingSuspectsIT,LongTransactionsIT,ConnectionPoolIT,PostgreSqlReprocessIT,PostgreSqlPauseIT,PausedAfterFailureIT,PostgreSqlLatin1IT,PostgreSqlSharedEventIT,*BatchEndingsIT, MySqlCaughtDeadlockIT, FailingApiCallsIT, PostgreSqlRelaySessionIT</it.smoke>
   </properties>
 
   <dependencyManagement>

@@ -15,9 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.simulation</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>SimulationIT</it.default>
-    <it.smoke>RoundTripsIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
   </properties>
 
   <dependencyManagement>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-servers</artifactId>
@@ -15,8 +15,6 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>EarIT</it.smoke>
   </properties>
 
   <dependencies>
@@ -122,13 +120,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <groups>wildfly &amp; smoke</groups>
-      </properties>
-    </profile>
-  </profiles>
 </project>

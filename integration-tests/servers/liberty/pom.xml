@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-liberty</artifactId>
@@ -16,8 +16,7 @@
     <automatic.module.name>org.eeoutbox.tests.liberty</automatic.module.name>
     <arquillian-liberty.version>2.1.3</arquillian-liberty.version>
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>BorrowedConnectionIT, DeliveryIT</it.smoke>
+    <it.server>liberty</it.server>
   </properties>
 
   <dependencies>

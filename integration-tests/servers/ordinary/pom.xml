@@ -15,7 +15,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>PayaraIT, WildFlyIT, LifecycleIT#onPayara</it.smoke>
   </properties>
 
   <dependencies>
@@ -80,14 +79,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <!-- Failsafe's includes cannot name methods. -->
-        <it.test>${it.smoke}</it.test>
-      </properties>
-    </profile>
-  </profiles>
 </project>

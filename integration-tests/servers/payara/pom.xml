@@ -18,9 +18,7 @@
     <opentelemetry.version>${opentelemetry.oldest.version}</opentelemetry.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <it.default>DeliveryIT</it.default>
-    <it.smoke>BorrowedConnectionIT, CaptureIT, InboxIT, SlowFallbackIT</it.smoke>
-    <unit.smoke>smoke</unit.smoke>
+    <it.server>payara</it.server>
   </properties>
 
   <dependencies>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-quarkus</artifactId>
@@ -14,9 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.tests.quarkus</automatic.module.name>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <it.smoke>QuarkusLocalIT,QuarkusServiceIT,QuarkusPageIT,QuarkusRabbitIT#eachEffect*</it.smoke>
     <!-- The oldest that Quarkus's plugin accepts. -->
     <quarkus.maven.version>3.9.12</quarkus.maven.version>
   </properties>
@@ -178,14 +176,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>smoke</id>
-      <properties>
-        <!-- Failsafe's includes cannot name methods. -->
-        <it.test>${it.smoke}</it.test>
-      </properties>
-    </profile>
-  </profiles>
 </project>

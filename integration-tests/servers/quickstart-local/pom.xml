@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-quickstart-local</artifactId>
@@ -14,7 +14,6 @@
   <description>The quickstart with outbox-starter-local, built against the working tree, and its baseline for bin/bench.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
   </properties>
 

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-quickstart</artifactId>
@@ -15,9 +15,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.tests.quickstart</automatic.module.name>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
-    <it.smoke>QuickstartIT, OptionalFormatsIT, DebugInformationIT</it.smoke>
   </properties>
 
   <dependencies>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
   <artifactId>outbox-tests-untidy</artifactId>
   <packaging>war</packaging>
@@ -13,11 +13,9 @@
   <description>A shop with Flyway, Jackson, EJBs and unscoped resources, on Payara Micro and on the test kit.</description>
 
   <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.compiler.parameters>false</maven.compiler.parameters>
     <flyway.version>13.13.0</flyway.version>
-    <it.smoke>*IT</it.smoke>
   </properties>
 
   <dependencies>

@@ -3,9 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>org.eeoutbox</groupId>
-    <artifactId>eeoutbox-parent</artifactId>
+    <artifactId>eeoutbox-all</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../../pom-all.xml</relativePath>
   </parent>
 
   <artifactId>outbox-tests-wildfly</artifactId>
@@ -17,8 +17,7 @@
     <arquillian-wildfly.version>5.1.0.Final</arquillian-wildfly.version>
     <arquillian-servlet.version>10.0.0.Final</arquillian-servlet.version>
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <it.smoke>BorrowedConnectionIT, DeliveryIT, CaptureIT, ConsumerIT, ProviderGenerationIT, WildFlyLogIT, XaConnectionIT</it.smoke>
+    <it.server>wildfly</it.server>
   </properties>
 
   <dependencies>

@@ -26,9 +26,11 @@ import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker contract against an Artemis process, through its plain connection factory. */
+@Tag("smoke")
 class ArtemisIT extends BrokerContract {
     private static ArtemisBroker broker;
 

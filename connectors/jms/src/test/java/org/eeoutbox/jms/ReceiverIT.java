@@ -28,9 +28,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An incoming channel on Artemis, whose subscriber requests without limit. A text such as "a2" is of the group "a". */
+@Tag("smoke")
 class ReceiverIT {
     private static ArtemisBroker broker;
 

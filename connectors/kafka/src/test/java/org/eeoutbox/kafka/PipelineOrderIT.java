@@ -35,12 +35,14 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka stores no successor of a failed record. Unless a test sets {@code batch.size}, each record is a request. */
+@Tag("smoke")
 class PipelineOrderIT {
 
     private static final String ACK = "ack";

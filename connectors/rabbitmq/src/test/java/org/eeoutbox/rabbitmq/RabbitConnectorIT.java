@@ -30,6 +30,7 @@ import org.eeoutbox.lab.RabbitMqBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aMissingExchangeOrAFullQueueIsNotTheEventsFault() throws Exception {
         assertThat(sendOne("absent", "exchange.declare=false"))
                 .startsWith("CHANNEL")
@@ -114,6 +116,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aMessageThatTheClientRefusesDoesNotShiftTheConfirmsOfOthers() throws Exception {
         admin.createQueue("tags", Map.of());
         var out = wiring.outgoing("tags", TO_QUEUE);
@@ -137,6 +140,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aBlockedConnectionAcksNothingAndRecovers() throws Exception {
         admin.createQueue("alarm", Map.of());
         var out = wiring.outgoing("alarm", TO_QUEUE, "confirm-timeout=2s");
@@ -185,6 +189,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aConsumerGetsWhatWasPublishedBeforeItSubscribed() throws Exception {
         var stream = wiring.incoming("early");
         var out = wiring.outgoing("early");
@@ -213,6 +218,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aNackRedeliversTheUnackedMessagesInOrder() {
         Supplier<Message<?>> in = subscribe(wiring.incoming("again"));
         var out = wiring.outgoing("again");
@@ -229,6 +235,7 @@ class RabbitConnectorIT {
 
     @ParameterizedTest
     @CsvSource({"default-limit, 22", "policy-limit, 4"})
+    @Tag("smoke")
     void aMessageThatKeepsFailingTakesNoOtherToTheDeliveryLimit(String queue, int nacks) throws Exception {
         if (queue.equals("default-limit")) {
             admin.createQueue(queue, Map.of("x-queue-type", "quorum"));
@@ -282,6 +289,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aNackKeepsTheOrderAfterANodeWithALargerPrefetch() throws Exception {
         admin.createQueue("smaller", Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
         publishNumbers("smaller", 0, 250);
@@ -318,6 +326,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aStreamIsRefusedByName() throws Exception {
         admin.createQueue("log", Map.of("x-queue-type", "stream"));
 
@@ -350,6 +359,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aDeletedExchangeIsReportedEvenIfItIsReplacedAtOnce() throws Exception {
         Queue<String> log = new LinkedBlockingDeque<>();
         logger.setFilter(entry -> log.add(entry.getMessage()));
@@ -465,6 +475,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aHeldSuccessorFollowsTheRedeliveryWhileOtherAggregatesKeepTheirAcks() throws Exception {
         admin.createQueue("held", Map.of("x-queue-type", "quorum"));
         publishSubjects("held", "a", "a", "b", "b");
@@ -482,6 +493,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aLateAckFromBeforeAReconnectionAcksNoOtherMessage() throws Exception {
         admin.createQueue("stale", Map.of("x-queue-type", "quorum"));
         publishSubjects("stale", "a", "a", "b");
@@ -538,6 +550,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void rejectUsesTheDeadLetterExchangeOfAnExistingQueue() throws Exception {
         admin.createQueue("dead", Map.of());
         admin.createQueue("rejects", Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "dead"));
@@ -550,6 +563,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void rejectKeepsTheMessagesOfAQueueThatTheConnectorCreated() throws Exception {
         Supplier<Message<?>> in = subscribe(wiring.incoming("own", "failure-strategy=reject"));
         awaitAck(wiring.outgoing("own"), "any");
@@ -573,6 +587,7 @@ class RabbitConnectorIT {
     }
 
     @Test
+    @Tag("smoke")
     void aSecondNodeReceivesOnlyAfterTheFirstHasStopped() {
         Supplier<Message<?>> standby;
         try (Wiring other = new Wiring(broker.uri())) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The core jars of earlier releases. Only for the full tier, since building them needs the git history. */
+/** The core jars of earlier releases. Not for the default tier, since building them needs the git history. */
 @NullMarked
 public final class ReleasedJars {
 

@@ -5,7 +5,9 @@ import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class MariaDbScheduleIT extends ScheduleContract {
 
     private static InnoDbServer server;

@@ -22,9 +22,11 @@ import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application does in the database, with the rights that it is given for that and no others. */
+@Tag("smoke")
 class PostgreSqlCaptureIT {
 
     private static Postgres postgres;

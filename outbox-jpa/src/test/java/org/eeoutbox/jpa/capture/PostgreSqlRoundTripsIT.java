@@ -31,12 +31,14 @@ import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGConnectionPoolDataSource;
 
 /** The round trips that events add to a transaction, counted at the driver's socket. */
+@Tag("smoke")
 class PostgreSqlRoundTripsIT {
 
     /** More than the five executions after which the driver prepares a statement on the server. */

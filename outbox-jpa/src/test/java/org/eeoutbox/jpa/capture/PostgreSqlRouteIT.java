@@ -7,8 +7,10 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** The tenant's database is a copy, so even the time of its creation is the same. */
+@Tag("smoke")
 class PostgreSqlRouteIT extends RouteContract {
 
     private static PostgreSqlServer postgres;

@@ -4,7 +4,9 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class PostgreSqlScheduleIT extends ScheduleContract {
 
     private static PostgreSqlServer postgres;

@@ -7,7 +7,9 @@ import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class PostgreSqlWriterIT extends WriterContract {
 
     private static PostgreSqlServer postgres;

@@ -4,7 +4,9 @@ import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class MariaDbInboxIT extends InnoDbInboxContract {
 
     private static MariaDbServer mariaDb;

@@ -4,7 +4,9 @@ import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class MySqlInboxIT extends InnoDbInboxContract {
 
     private static MySqlServer mySql;

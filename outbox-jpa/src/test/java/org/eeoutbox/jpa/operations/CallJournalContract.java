@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.CallJournal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The journal of crash detection with the relay's role, on every database. */
@@ -24,6 +25,7 @@ abstract class CallJournalContract extends ParkingContract {
     }
 
     @Test
+    @Tag("guard")
     void theJournalCountsTheCallsThatOtherNodesHaveNotEnded() throws SQLException {
         CallJournal journal = emptyJournal();
         UUID other = UUID.randomUUID();
@@ -42,6 +44,7 @@ abstract class CallJournalContract extends ParkingContract {
     }
 
     @Test
+    @Tag("guard")
     void theJournalFindsNodesThatShareAChannel() throws SQLException {
         CallJournal journal = emptyJournal();
 
@@ -52,6 +55,7 @@ abstract class CallJournalContract extends ParkingContract {
     }
 
     @Test
+    @Tag("guard")
     void theJournalRemovesAStoppedNodeAndExpiredRowsAndNoOthers() throws SQLException {
         CallJournal journal = emptyJournal();
         UUID expired = UUID.randomUUID();

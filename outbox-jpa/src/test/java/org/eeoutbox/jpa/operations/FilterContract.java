@@ -34,6 +34,7 @@ import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Repair;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -155,6 +156,7 @@ abstract class FilterContract {
 
     @ParameterizedTest
     @MethodSource("quarantined")
+    @Tag("guard")
     void discardDeletesWhatFindLists(String filters, String expected) throws SQLException {
         EventCriteria criteria = criteria(filters, EventState.QUARANTINED);
         assertFinds(criteria, expected);
@@ -177,6 +179,7 @@ abstract class FilterContract {
 
     @ParameterizedTest
     @MethodSource("unpublished")
+    @Tag("guard")
     void besideARelayDiscardEmptiesTheSelectedQueues(String filters, String expected) throws SQLException {
         EventCriteria criteria = criteria(filters, EventState.WAITING);
         int count = 3 * queues(expected).size();
@@ -204,6 +207,7 @@ abstract class FilterContract {
 
     @ParameterizedTest
     @MethodSource("quarantined")
+    @Tag("guard")
     void besideARelayRetryDeliversTheSelectedQueues(String filters, String expected) throws SQLException {
         EventCriteria criteria = criteria(filters, EventState.WAITING);
         fixture.addPending();
@@ -300,6 +304,7 @@ abstract class FilterContract {
 
     @ParameterizedTest
     @MethodSource("erasures")
+    @Tag("guard")
     void eraseDeletesWhatItsDryRunCounts(String target, String expected) throws SQLException {
         String[] words = target.split(" +", -1);
         AggregateKey key = AggregateKey.ofTenant(words[1], words[0], "order", "42");

@@ -30,6 +30,7 @@ import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,6 +76,7 @@ abstract class LocalRowContract extends ParkedQueueContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"outbox_event", "outbox_waiting"})
+    @Tag("guard")
     void theRowIsLockedWhileItIsCopied(String table) throws SQLException {
         OutboxEvent row;
         if (table.equals("outbox_waiting")) {
@@ -97,6 +99,7 @@ abstract class LocalRowContract extends ParkedQueueContract {
 
     /** The claim has inserted the row into outbox_waiting, and parking locks it in outbox_event before the claim deletes it there. */
     @Test
+    @Tag("guard")
     void theRowIsLockedWithoutADeadlockWhileItsClaimMovesIt() throws Exception {
         tables.pending(Event.of("a", 1));
         OutboxEvent row = claimable().get(0).event();

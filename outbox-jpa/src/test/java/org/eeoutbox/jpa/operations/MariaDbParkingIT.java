@@ -3,8 +3,10 @@ package org.eeoutbox.jpa.operations;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class MariaDbParkingIT extends TenantErasureContract {
 
     @AutoClose

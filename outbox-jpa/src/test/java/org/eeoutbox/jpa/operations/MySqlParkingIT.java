@@ -3,8 +3,10 @@ package org.eeoutbox.jpa.operations;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guards-only")
 class MySqlParkingIT extends TenantErasureContract {
 
     @AutoClose
@@ -26,6 +28,7 @@ class MySqlParkingIT extends TenantErasureContract {
     }
 
     @Test
+    @Tag("guard")
     void aReadOnlyDatabaseIsUnavailableToConsumers() {
         assertAvailableUnless(SERVER.superuser(), "SET GLOBAL read_only = ON", "SET GLOBAL read_only = OFF");
     }

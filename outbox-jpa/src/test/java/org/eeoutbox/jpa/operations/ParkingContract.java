@@ -39,6 +39,7 @@ import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +105,7 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     @Test
+    @Tag("guard")
     void anAggregateIsHeldUntilItsParkedEventsAreDeliveredInOrder() {
         assertThat(holds(HELD)).isFalse();
         UUID first = park(BILLING, ID, "1");
@@ -156,6 +158,7 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     @Test
+    @Tag("guard")
     void aRedeliveredEventIsParkedOnceInEveryState() throws SQLException {
         UUID id = park(BILLING, ID, "1");
         OutboxMessage again = message(BILLING, ID, "1").build();
@@ -174,6 +177,7 @@ abstract class ParkingContract extends ReservationContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("guard")
     void twoNodesParkTheSameEventsOnceAndInOrder(boolean ordered) throws Exception {
         List<UUID> ids = Stream.generate(UUID::randomUUID).limit(8).toList();
         OutboxMessage.Builder builder = message(BILLING, ID, "any");
@@ -292,6 +296,7 @@ abstract class ParkingContract extends ReservationContract {
     }
 
     @Test
+    @Tag("guard")
     void erasingAnEventErasesItsParkedCopies() throws SQLException {
         UUID original =
                 tables.published(Event.of(ID, 1), "2020-01-01T00:00:00Z").id();

@@ -32,11 +32,13 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a claim reads about the parked queues of its events' aggregates. */
+@Tag("smoke")
 class PostgreSqlClaimedQueuesIT {
 
     private static final String BILLING = "orders@billing";

@@ -5,8 +5,10 @@ import org.eeoutbox.jpa.PostgreSqlServer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 @NullMarked
+@Tag("guards-only")
 class PostgreSqlFilterIT extends FilterContract {
 
     @AutoClose

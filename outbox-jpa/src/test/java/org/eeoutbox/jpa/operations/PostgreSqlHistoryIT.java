@@ -26,11 +26,13 @@ import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What enters and leaves the history on PostgreSQL, with the production roles. */
+@Tag("smoke")
 class PostgreSqlHistoryIT {
 
     private static final String TIME = "2020-01-01T00:00:00Z";

@@ -14,8 +14,10 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class PostgreSqlOperationsIT extends BulkContract {
 
     private static PostgreSqlServer postgres;

@@ -4,8 +4,10 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class PostgreSqlParkingIT extends TenantErasureContract {
 
     @AutoClose

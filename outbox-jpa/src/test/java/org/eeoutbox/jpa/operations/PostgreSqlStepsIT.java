@@ -5,8 +5,10 @@ import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class PostgreSqlStepsIT extends IncidentContract {
 
     @AutoClose

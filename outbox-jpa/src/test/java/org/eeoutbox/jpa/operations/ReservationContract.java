@@ -31,6 +31,7 @@ import org.eeoutbox.spi.OutboxStore.Limits;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -181,6 +182,7 @@ abstract class ReservationContract {
     }
 
     @Test
+    @Tag("guard")
     void aSendThatItsClaimDidNotReserveIsReservedLater() throws SQLException {
         tables.pending(Event.of("a", 1));
         Claimed call = claimable().get(0);
@@ -192,6 +194,7 @@ abstract class ReservationContract {
     }
 
     @Test
+    @Tag("guard")
     void aRenewalDoesNotWaitForAnotherClaim() throws SQLException {
         Claimed call = reserved(Start.PENDING);
         try (Claim other = relay().claim(SHARD, LIMITS).orElseThrow()) {

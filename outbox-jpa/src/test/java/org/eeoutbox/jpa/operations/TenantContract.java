@@ -25,6 +25,7 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ abstract class TenantContract extends LocalRowContract {
     private static final AggregateKey OF_ACME = AggregateKey.ofTenant("acme", "orders", "order", "42");
 
     @Test
+    @Tag("guard")
     void theTenantFilterIsExact() throws SQLException {
         List<String> names = List.of(
                 "acme",
@@ -75,6 +77,7 @@ abstract class TenantContract extends LocalRowContract {
     }
 
     @Test
+    @Tag("guard")
     void bulkActionsReplaysAndSchedulesTakeOneTenant() throws SQLException {
         for (String tenant : List.of("acme", "globex", "initech")) {
             quarantine(tenant, "1");
@@ -104,6 +107,7 @@ abstract class TenantContract extends LocalRowContract {
     }
 
     @Test
+    @Tag("guard")
     void releaseAndSkipReachOneTenant() throws SQLException {
         Event acme = quarantine("acme", "42");
         Event globex = quarantine("globex", "42");
@@ -121,6 +125,7 @@ abstract class TenantContract extends LocalRowContract {
     }
 
     @Test
+    @Tag("guard")
     void anErasureReachesOneTenant() throws SQLException {
         for (String tenant : List.of("acme", "Acme", "globex")) {
             publish(tenant, "42");

@@ -179,6 +179,7 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     @Test
+    @Tag("guard")
     void anotherTenantsCopyWhoseIdLooksLikeTheTenantsIsNotErased() throws SQLException {
         UUID other = copy("globex", "acme/42");
 
@@ -219,6 +220,7 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     @Test
+    @Tag("guard")
     void aWrongNameErasesNothing() throws SQLException {
         fill("acme");
 

@@ -3,9 +3,11 @@ package org.eeoutbox.jpa.operations;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.ScratchSchema;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @NullMarked
+@Tag("full")
 class UrlParkingIT extends TenantErasureContract {
 
     @RegisterExtension

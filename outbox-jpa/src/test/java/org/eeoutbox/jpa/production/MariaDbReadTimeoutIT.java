@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.production;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class MariaDbReadTimeoutIT extends ReadTimeoutContract {
 
     @AutoClose

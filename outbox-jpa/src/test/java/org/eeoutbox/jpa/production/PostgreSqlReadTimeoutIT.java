@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.production;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("guards-only")
 class PostgreSqlReadTimeoutIT extends ReadTimeoutContract {
 
     @AutoClose

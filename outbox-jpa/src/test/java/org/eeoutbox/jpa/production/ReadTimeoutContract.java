@@ -38,6 +38,7 @@ import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ abstract class ReadTimeoutContract {
     }
 
     @Test
+    @Tag("guard")
     void aSilentConnectionFreesTheRelayWhichThenPublishesTheEvent() throws SQLException {
         Schema schema = new Schema(pool, Schema.Mode.CREATE, new TableNames(null, "silent_"));
         OutboxStore store = new JdbcOutboxStore(new TimedSource(pool, SHORT), schema, 1, true);
@@ -139,6 +141,7 @@ abstract class ReadTimeoutContract {
     }
 
     @Test
+    @Tag("guard")
     void aStatementThatIsSlowerThanTheTimeoutSucceedsInARetry() throws SQLException {
         DataSource timed = new TimedSource(pool, SHORT);
 
@@ -152,6 +155,7 @@ abstract class ReadTimeoutContract {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 60_000})
+    @Tag("smoke")
     void timerThreadsDoNotGrowWithThePool(int socketTimeout) throws SQLException {
         DataSource timed = TimedSource.forRelay(pool);
         Set<Thread> before = Thread.getAllStackTraces().keySet();

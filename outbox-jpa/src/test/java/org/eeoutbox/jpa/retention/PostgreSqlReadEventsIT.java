@@ -22,9 +22,11 @@ import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a reader that reads when it is told to. */
+@Tag("smoke")
 class PostgreSqlReadEventsIT {
 
     private static final String SLOT = "SELECT pg_create_logical_replication_slot('reader', 'pgoutput')";

@@ -25,8 +25,10 @@ import org.eeoutbox.spi.PublishedArchive.Published;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class PostgreSqlRetentionIT extends SharedTablesContract {
 
     private static PostgreSqlServer postgres;

@@ -11,8 +11,10 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.operations.OutboxOperations;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class PostgreSqlSequenceIT extends SequenceContract {
 
     @AutoClose

@@ -5,7 +5,9 @@ import org.eeoutbox.jpa.InnoDbServer;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class MariaDbOutboxStoreIT extends InnoDbStoreContract {
 
     private static MariaDbServer mariaDb;

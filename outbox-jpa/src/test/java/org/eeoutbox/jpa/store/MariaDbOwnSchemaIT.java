@@ -1,6 +1,9 @@
 package org.eeoutbox.jpa.store;
 
+import org.junit.jupiter.api.Tag;
+
 /** The same with tables that have their names from the script, in a schema that is not the connection's. */
+@Tag("full")
 class MariaDbOwnSchemaIT extends MariaDbOutboxStoreIT {
 
     @Override

@@ -8,8 +8,10 @@ import java.time.Duration;
 import org.eeoutbox.jpa.MySqlServer;
 import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class MySqlIsolationIT extends InnoDbIsolationContract {
 
     @BeforeAll

@@ -9,8 +9,10 @@ import org.eeoutbox.jpa.MySqlServer;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class MySqlOutboxStoreIT extends InnoDbStoreContract {
 
     private static MySqlServer mySql;

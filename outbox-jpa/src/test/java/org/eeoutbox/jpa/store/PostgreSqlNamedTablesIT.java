@@ -1,8 +1,10 @@
 package org.eeoutbox.jpa.store;
 
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /** The same with names that have to be quoted: a reserved word, upper case, a blank, a dot, another script. */
+@Tag("full")
 class PostgreSqlNamedTablesIT extends PostgreSqlOutboxStoreIT {
 
     @Override

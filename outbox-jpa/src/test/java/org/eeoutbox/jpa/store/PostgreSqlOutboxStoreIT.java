@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
+@Tag("default")
 class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     private static final int WRITERS = 16;

@@ -1,8 +1,10 @@
 package org.eeoutbox.jpa.store;
 
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /** The same with tables that have their names from the script, in a schema that is not the connection's. */
+@Tag("full")
 class PostgreSqlOwnSchemaIT extends PostgreSqlOutboxStoreIT {
 
     @Override

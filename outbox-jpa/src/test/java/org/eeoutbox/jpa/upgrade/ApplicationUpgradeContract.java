@@ -23,6 +23,7 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ParkedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -69,6 +70,7 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
     }
 
     @OnBothSchemas
+    @Tag("guard")
     void parkedCopiesAreClaimedInOrderWithTheReleasesSkipsAndRepairs(Upgrade upgrade) throws Exception {
         restoreApplication(upgrade);
 

@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Today's store reads what release 8 left when it crashed during a rolling release. */
@@ -21,6 +22,7 @@ abstract class CrashUpgradeContract extends CatchUpUpgradeContract {
     }
 
     @Test
+    @Tag("guard")
     void parkedCopiesAreClaimedAroundADiscardedEvent() throws Exception {
         restoreTheCrash();
 

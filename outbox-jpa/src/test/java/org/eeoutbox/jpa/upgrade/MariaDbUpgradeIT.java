@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.upgrade;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MariaDbServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("guards-only")
 class MariaDbUpgradeIT extends UpgradeContract {
 
     @AutoClose

@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.operations.EventState;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -34,6 +35,7 @@ abstract class OutageUpgradeContract extends CrashUpgradeContract {
 
     @ParameterizedTest
     @MethodSource("upgradesWithOutages")
+    @Tag("guard")
     void parkedCopiesAreClaimedInOrderAfterAnOutage(Upgrade upgrade) throws Exception {
         restore(ReleasedData.ofOutages(upgrade.release(), product), upgrade);
 

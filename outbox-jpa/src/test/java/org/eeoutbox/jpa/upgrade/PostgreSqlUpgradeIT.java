@@ -4,7 +4,9 @@ import javax.sql.DataSource;
 import org.eeoutbox.jpa.DatabaseServer;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("guards-only")
 class PostgreSqlUpgradeIT extends UpgradeContract {
 
     @AutoClose

@@ -26,6 +26,7 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -89,6 +90,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @OnEachUpgrade
+    @Tag("guard")
     void pendingAndDueEventsArePublishedUnchangedAndInOrder(Upgrade upgrade) throws Exception {
         restore(upgrade);
         assertBacklogIsPublished();
@@ -109,6 +111,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
 
     @ParameterizedTest
     @MethodSource("upgradesWithFloors")
+    @Tag("guard")
     void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Upgrade upgrade) throws Exception {
         restore(upgrade);
         publish(FLOORS);
@@ -136,6 +139,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @OnEachUpgrade
+    @Tag("guard")
     void aNodeThatMigratesTheSchemaKeepsTheData(Upgrade upgrade) throws Exception {
         restore(upgrade);
         open(Schema.Mode.CREATE);
@@ -170,6 +174,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @OnEachUpgrade
+    @Tag("guard")
     void newEventsFollowTheStoredOnesInTheirSequenceAndShard(Upgrade upgrade) throws Exception {
         restore(upgrade);
         for (String id : List.of("pending", "retry", "history", "held", TEXT)) {
@@ -214,6 +219,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @OnEachUpgrade
+    @Tag("guard")
     void storedInboxKeysStillDeduplicate(Upgrade upgrade) throws Exception {
         restore(upgrade);
         assertThat(receive(own("/shop", 7))).isEqualTo("REPEAT");
@@ -241,6 +247,7 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @OnEachUpgrade
+    @Tag("guard")
     void retentionArchivesAndRemovesOnlyWhatHasExpired(Upgrade upgrade) throws Exception {
         restore(upgrade);
         Map<String, Long> expiring = counts(EXPIRING);

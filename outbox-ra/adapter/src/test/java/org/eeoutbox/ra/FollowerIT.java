@@ -56,6 +56,7 @@ class FollowerIT extends FollowedServer {
     }
 
     @Test
+    @Tag("smoke")
     void theOrderIsThatOfTheCommitsAndWhatIsRolledBackNeverComes() throws Exception {
         followAndWait();
         try (Connection late = server.dataSource().getConnection();
@@ -113,6 +114,7 @@ class FollowerIT extends FollowedServer {
     }
 
     @Test
+    @Tag("smoke")
     void aBatchThatIsNotTakenComesAgainAndIsNotConfirmedBefore() throws Exception {
         followAndWait();
         AtomicInteger refused = new AtomicInteger();
@@ -234,6 +236,7 @@ class FollowerIT extends FollowedServer {
     }
 
     @Test
+    @Tag("smoke")
     void aKilledSenderIsReplacedAndNothingIsLost() throws Exception {
         followAndWait();
         for (int i = 0; i < 5; i++) {
@@ -246,6 +249,7 @@ class FollowerIT extends FollowedServer {
     }
 
     @Test
+    @Tag("smoke")
     void aCrashOfTheServerLosesNothing() throws Exception {
         followAndWait();
         write(20);

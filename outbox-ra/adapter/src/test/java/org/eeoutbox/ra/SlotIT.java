@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SlotIT extends FollowedServer {
 
     @Test
+    @Tag("smoke")
     void aSlotThatIsDroppedIsMadeAnewAndTheGapIsTold() throws Exception {
         followAndWait();
         await().atMost(PATIENCE).ignoreExceptions().until(() -> {
@@ -254,6 +256,7 @@ class SlotIT extends FollowedServer {
     }
 
     @Test
+    @Tag("smoke")
     void theAdvisedStatementsKeepTheOtherTablesAndOperationsOfASharedPublication() throws Exception {
         execute("CREATE TABLE IF NOT EXISTS customer (id integer PRIMARY KEY)");
         execute("CREATE PUBLICATION outbox FOR TABLE customer, outbox_event (id) WITH (publish = 'update, truncate')");

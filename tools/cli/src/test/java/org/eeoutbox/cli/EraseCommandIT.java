@@ -10,8 +10,10 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class EraseCommandIT {
 
     private String url;

@@ -12,12 +12,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy of the jar, alone in a directory. */
+@Tag("smoke")
 class RunnableJarIT {
 
     @TempDir

@@ -19,10 +19,12 @@ import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The console of an application that connects to PostgreSQL with the roles. */
+@Tag("smoke")
 class PrivilegeNoticeIT {
 
     private static final String ERASE = "erase?channel=orders&aggregateType=order&aggregateId=42";

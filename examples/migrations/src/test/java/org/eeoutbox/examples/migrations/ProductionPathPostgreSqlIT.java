@@ -1,8 +1,10 @@
 package org.eeoutbox.examples.migrations;
 
 import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class ProductionPathPostgreSqlIT {
 
     @Test

@@ -19,6 +19,7 @@ import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class OutboxKafkaConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("smoke")
     void afterARevocationOnlyTheRunningCallFinishes(String protocol) throws Exception {
         kafka.useProtocol(protocol);
         kafka.settings.put(CONCURRENCY, "4");
@@ -92,6 +94,7 @@ class OutboxKafkaConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("smoke")
     void anOrderlyStopRepeatsNoEvent(String protocol) throws Exception {
         kafka.useProtocol(protocol);
         kafka.settings.put(CONCURRENCY, "4");
@@ -146,6 +149,7 @@ class OutboxKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void anAbortedTransactionsRecordHasNoEffect() throws Exception {
         try (var producer = kafka.producer(Map.of("transactional.id", kafka.topic))) {
             producer.initTransactions();
@@ -165,6 +169,7 @@ class OutboxKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void autoCommitPassesNoRunningRecord() throws Exception {
         kafka.settings.put(CONCURRENCY, "4");
         kafka.set("enable.auto.commit", "true");
@@ -258,6 +263,7 @@ class OutboxKafkaConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("smoke")
     void aDeletedTopicsOffsetsAreNotCommittedIntoItsSuccessor(String protocol) throws Exception {
         kafka.useProtocol(protocol);
         kafka.publish(0, "old", 1, 5);
@@ -346,6 +352,7 @@ class OutboxKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void aNackedRecordComesAgainBeforeItsSuccessors() throws Exception {
         AtomicBoolean broken = new AtomicBoolean(true);
         startNackingTheSecond("fail", broken);
@@ -367,6 +374,7 @@ class OutboxKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void aNackedRecordStaysUntilItsDeadLetterIsStored() throws Exception {
         String letters = kafka.topic + "-dead";
         kafka.set("dead-letter-queue.topic", letters);

@@ -37,6 +37,7 @@ import org.eeoutbox.nodes.Node.Step;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which records a channel of outbox-kafka gets, and what it says of the others. Its user has only the manual's two ACLs. */
+@Tag("old-client")
 class OutboxKafkaPositionsIT {
 
     private static final String LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required";
@@ -360,6 +362,7 @@ class OutboxKafkaPositionsIT {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    @Tag("smoke")
     void aNewClientGoesOnWhereTheFailedOneWasWithoutCommits(boolean group, boolean recreated) throws Exception {
         if (!group) {
             kafka.unset("group.id");

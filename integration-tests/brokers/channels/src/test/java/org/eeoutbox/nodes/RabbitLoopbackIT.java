@@ -10,8 +10,10 @@ import java.util.Map;
 import org.eeoutbox.lab.RabbitMqBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /** On the application's own quorum queue. */
+@Tag("smoke")
 class RabbitLoopbackIT extends LoopbackContract {
     private static RabbitMqBroker broker;
     private static Connection connection;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -124,6 +125,7 @@ class SmallRyeKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void aRecordOfAnAbortedTransactionHasNoEffect() throws Exception {
         try (var producer = producer(Map.of("transactional.id", topic))) {
             producer.initTransactions();
@@ -140,6 +142,7 @@ class SmallRyeKafkaConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "ignore"})
+    @Tag("smoke")
     void autoCommitDoesNotPassARunningCall(String strategy) throws Exception {
         settings.put(INCOMING + "enable.auto.commit", "true");
         settings.put(INCOMING + "auto.commit.interval.ms", "100");
@@ -175,6 +178,7 @@ class SmallRyeKafkaConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    @Tag("smoke")
     void aFormerOwnerFinishesOnlyItsRunningCall(String protocol) {
         int count = 240;
         settings.put(CONCURRENCY, "4");
@@ -198,6 +202,7 @@ class SmallRyeKafkaConsumerIT {
     }
 
     @Test
+    @Tag("smoke")
     void anOrderlyStopRepeatsNoEvent() {
         int count = 300;
         settings.put(CONCURRENCY, "4");

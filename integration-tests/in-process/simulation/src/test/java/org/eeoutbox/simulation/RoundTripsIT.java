@@ -38,6 +38,7 @@ import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What one local event sends to PostgreSQL between its commit and that of its effect, and what the saved round trips must not
  * hide: a parked predecessor, or an aborted transaction. Nothing polls meanwhile.
  */
+@Tag("smoke")
 class RoundTripsIT {
 
     @AutoClose

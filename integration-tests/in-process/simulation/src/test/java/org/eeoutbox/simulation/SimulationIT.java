@@ -8,6 +8,7 @@ import org.eeoutbox.simulation.host.Databases.Product;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("default")
 class SimulationIT {
 
     private static final int FIRST_SEEDS = 4 * Deployments.SEEDS_EACH;

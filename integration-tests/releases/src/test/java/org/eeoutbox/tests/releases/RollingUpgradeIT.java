@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.releases;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs {@link RollingUpgrade} for each release since the third. */
 class RollingUpgradeIT {
@@ -48,6 +49,7 @@ class RollingUpgradeIT {
     }
 
     @Nested
+    @Tag("smoke")
     class FromTheNinthRelease extends RollingUpgrade {
         FromTheNinthRelease() {
             super("6c926498", 8);

@@ -24,6 +24,7 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
     private final BrokerContract broker = (BrokerContract) this;
 
     @Test
+    @Tag("guard")
     void everyValueArrivesAsItWasStored() throws Exception {
         broker.createAndStart("values");
         byte[] every = new byte[256];
@@ -77,6 +78,7 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
     }
 
     @Test
+    @Tag("guard")
     void anOutageLosesInvertsAndQuarantinesNothing() throws Exception {
         broker.createAndStart("outage");
         appendRound("outage", 1);
@@ -115,6 +117,7 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
     }
 
     @Test
+    @Tag("guard")
     void whatTheBrokerRefusesIsQuarantinedAndTheOthersArrive() throws Exception {
         broker.createAndStart("refusals");
         Set<String> refused = new HashSet<>();
@@ -182,6 +185,7 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
     }
 
     @Test
+    @Tag("guard")
     void twentyHotAggregatesArriveInOrder() throws Exception {
         for (int sequence = 1; sequence <= 25; sequence++) {
             appendEach("hot", "thing", 20, sequence);
@@ -210,6 +214,7 @@ abstract sealed class BrokerScenarios extends RelayFixture permits BrokerContrac
 
     /** A connector that pipelines has the successors in flight when the broker rejects the event. */
     @Test
+    @Tag("guard")
     void onlyThePredecessorsOfARejectedEventArrive() throws Exception {
         UUID first = append("prefix", "a", new byte[1], null);
         UUID rejected = broker.appendOversized("prefix", "a");

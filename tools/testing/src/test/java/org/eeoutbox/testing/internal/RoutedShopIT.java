@@ -40,9 +40,11 @@ import org.eeoutbox.testing.internal.RoutedShop.ShopTenants;
 import org.eeoutbox.testing.internal.RoutedShop.Work;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Capture and inbox with Hibernate's multi-tenancy. Acme has a database of its own; globex and initech share the unit's. */
+@Tag("smoke")
 class RoutedShopIT {
 
     private static final String INVOICES =

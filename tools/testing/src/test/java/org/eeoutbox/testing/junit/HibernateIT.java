@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import org.jboss.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(beans = Shop.class, config = "jakarta.persistence.provider=org.hibernate.jpa.HibernatePersistenceProvider")
+@Tag("smoke")
 class HibernateIT extends TestOutboxTest {
     @PersistenceContext
     EntityManager em;

@@ -28,11 +28,13 @@ import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over SmallRye's AMQP 1.0 connector, with Artemis. */
+@Tag("guards-only")
 class AmqpChannelIT extends BrokerContract {
 
     private static final Map<String, List<Arrival>> ARRIVALS = new ConcurrentHashMap<>();
@@ -90,6 +92,7 @@ class AmqpChannelIT extends BrokerContract {
 
     @ParameterizedTest
     @CsvSource({"unsettled, true", "undetected, false"})
+    @Tag("guard")
     void anAckThatIsNeverSettledCausesADuplicateUnlessArtemisDetectsIt(String channel, boolean detection)
             throws Exception {
         settings.put("mp.messaging.outgoing." + channel + ".duplicate-detection", Boolean.toString(detection));
@@ -114,6 +117,7 @@ class AmqpChannelIT extends BrokerContract {
 
     /** Artemis gives the same condition when its disk fails or it shuts down. */
     @Test
+    @Tag("guard")
     void anUnexplainedRejectionOfEveryEventQuarantinesNothing() throws Exception {
         append("unexplained", "a", new byte[1], "{\"refuse\":\"yes\"}");
         start("unexplained");

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Over SmallRye's Kafka connector. */
+@Tag("guards-only")
 class KafkaChannelIT extends BrokerContract {
 
     private static final int MOST_BYTES = 2 << 20;
@@ -137,7 +138,6 @@ class KafkaChannelIT extends BrokerContract {
     }
 
     @Test
-    @Tag("login")
     void eventsWaitUntilTheBrokerLetsTheApplicationIn() throws Exception {
         requireLogin();
         start("login", Secrets.class);
@@ -153,7 +153,6 @@ class KafkaChannelIT extends BrokerContract {
 
     /** The client then logs in, and yet sends nothing. */
     @Test
-    @Tag("login")
     void eventsLeaveAlsoIfTheBrokerLetsTheApplicationInBeforeTheFirstOnesAreRefused() throws Exception {
         requireLogin();
         more.put("sasl.jaas.config", LOGIN + " username=\"late\" password=\"secret\";");
@@ -175,12 +174,14 @@ class KafkaChannelIT extends BrokerContract {
     }
 
     @Test
+    @Tag("guard")
     void aConfigurationMapThatBreaksOrderFailsTheDeployment() {
         assertThatThrownBy(() -> start("mapped", RoundRobin.class))
                 .hasStackTraceContaining("'partitioner.class' in the map @Identifier(\"default-kafka-broker\") is");
     }
 
     @Test
+    @Tag("guard")
     void aTransactionalProducerFailsTheDeployment() {
         more.put("transactional.id", "shop");
         more.put("lazy-client", "true");
@@ -231,6 +232,7 @@ class KafkaChannelIT extends BrokerContract {
 
     /** The build runs this with kafka-clients 3.9 too, which splits such a batch into one of the same size for ever. */
     @Test
+    @Tag("old-client")
     void batchesAboveTheTopicsLimitArePublishedWithoutWaitingForATimeout() throws Exception {
         createTopic("narrow", Map.of("max.message.bytes", "65536"));
         more.put("batch.size", "131072");

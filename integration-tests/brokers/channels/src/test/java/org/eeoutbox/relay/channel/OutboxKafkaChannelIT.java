@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests of SmallRye's Kafka connector, over {@code outbox-kafka}. */
+@Tag("smoke")
 class OutboxKafkaChannelIT extends KafkaChannelIT {
 
     @Override

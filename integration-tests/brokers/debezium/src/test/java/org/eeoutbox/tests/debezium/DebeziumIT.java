@@ -29,10 +29,12 @@ import org.eeoutbox.lab.Tally;
 import org.eeoutbox.tests.debezium.Connector.Received;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debezium, as docs/topics/debezium.md configures it, publishes the events, and the outbox removes what it has read. */
+@Tag("smoke")
 class DebeziumIT {
 
     private static final int WRITERS = 4;

@@ -29,6 +29,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.TenantShop.Books;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Listed stores that hold other stores' events, with the real relays and delivery engine. */
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.max=1000",
             "outbox.consumer.parking.on-failure=quarantine"
         })
+@Tag("smoke")
 class WrongStoreIT {
 
     private static final String EFFECTS = "SELECT name FROM effect ORDER BY name";

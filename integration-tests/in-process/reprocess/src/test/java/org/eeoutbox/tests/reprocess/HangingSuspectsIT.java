@@ -24,9 +24,11 @@ import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.simulation.host.ProductionDatabase;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node starts after three kills, during each of which two calls were hanging. They still hang. */
+@Tag("smoke")
 class HangingSuspectsIT {
 
     private static final int HANGS_FROM = 1_000;

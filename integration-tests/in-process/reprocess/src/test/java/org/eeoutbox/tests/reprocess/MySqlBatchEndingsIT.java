@@ -4,9 +4,11 @@ import java.sql.SQLException;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MySql;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("smoke")
 class MySqlBatchEndingsIT extends BatchEndingsContract {
 
     @Override

@@ -28,10 +28,12 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a caught deadlock, InnoDB commits only the later statements. Without an inbox, a savepoint has to reveal that. */
 @NullMarked
+@Tag("smoke")
 class MySqlCaughtDeadlockIT {
 
     private static final List<SQLException> CAUGHT = new CopyOnWriteArrayList<>();

@@ -14,9 +14,11 @@ import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker's message that stays in memory during a pause, as it does on Kafka. */
+@Tag("smoke")
 class PausedAfterFailureIT extends Deployed {
 
     @Override

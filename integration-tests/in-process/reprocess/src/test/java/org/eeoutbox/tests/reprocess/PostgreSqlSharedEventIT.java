@@ -12,10 +12,12 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without parking, billing and the mailer fail on one event, whose row has the error of only one of them. */
 @NullMarked
+@Tag("smoke")
 class PostgreSqlSharedEventIT extends Deployed {
 
     private static final String ALL = "for all consumers of the channel: 'Mailer', 'billing', 'shipping'.";

@@ -16,11 +16,13 @@ import org.eeoutbox.lab.Postgres;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every node calls a view in memory with the same events, so another node's open call is no sign of a crash. */
 @NullMarked
+@Tag("smoke")
 class ViewReplicasIT extends Releases {
     private static final UUID KILLED = UUID.randomUUID();
     private static final UUID EVENT = UUID.randomUUID();

@@ -31,7 +31,7 @@ abstract class EarContract extends EarFixture {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("guard")
     void eventsOfEveryModuleTakeEffectOnceAcrossARedeployment() throws Exception {
         Archive ear = example.local("outbox.attempts.max=1000\noutbox.attempts.max-delay=1s\n");
         int from = server.process().logText().length();
@@ -57,7 +57,7 @@ abstract class EarContract extends EarFixture {
     }
 
     @Test
-    @Tag("smoke")
+    @Tag("guard")
     void consumersStopBeforeTheEjbsThatTheyCall() throws Exception {
         undeployUnderLoad("wars_", example.local("outbox.table.prefix=wars_"));
     }

@@ -48,6 +48,7 @@ class EarIT {
 
     @Nested
     @Tag("wildfly")
+    @Tag("guards-only")
     class OnWildFly extends EarContract {
         OnWildFly() {
             super(enterprise, WildFlyServer::start);

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.Markdown;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NullMarked
+@Tag("smoke")
 class QuarkusPageIT {
 
     /** The example has no broker. The tests of Kafka and RabbitMQ use those keys. */

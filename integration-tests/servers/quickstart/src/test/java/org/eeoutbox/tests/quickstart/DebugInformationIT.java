@@ -10,11 +10,13 @@ import java.util.Properties;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Debuggers, NullPointerException's messages and dependency scanners need these parts of the jars in a user's WAR. */
+@Tag("smoke")
 class DebugInformationIT {
 
     private static final String VERSION = System.getProperty("outbox.tests.version");

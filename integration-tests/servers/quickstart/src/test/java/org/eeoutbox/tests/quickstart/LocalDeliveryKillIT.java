@@ -17,10 +17,12 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("smoke")
 class LocalDeliveryKillIT {
     @Test
     void everyEffectHappensOnceAndInOrderAcrossSigkill(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application that uses neither Avro nor Protobuf gets nothing of them. */
+@Tag("smoke")
 class OptionalFormatsIT {
 
     private static final Pattern OF_FORMATS = Pattern.compile("avro|protobuf|apicurio|confluent|commons-compress");

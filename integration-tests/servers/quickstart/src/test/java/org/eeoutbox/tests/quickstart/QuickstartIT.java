@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("smoke")
 class QuickstartIT {
     @Test
     void deliversInProcessOnPayaraMicro(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {

@@ -5,9 +5,11 @@ import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 
 /** With XA, where the pool and the database refuse most of the actions. */
 @ArquillianTest
+@Tag("smoke-wildfly")
 class XaConnectionIT extends ConnectionContract {
 
     @Deployment

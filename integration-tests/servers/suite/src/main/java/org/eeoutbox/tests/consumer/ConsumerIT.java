@@ -22,11 +22,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Typed consumers of local channels, of the application's own topic, and of another producer's topics. */
 @NullMarked
 @ArquillianTest
+@Tag("smoke-wildfly")
 class ConsumerIT extends ParcelContract {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -24,11 +24,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A fallback of the server's Fault Tolerance leaves no key in the inbox, so a parked copy would take effect beside it. */
 @NullMarked
 @ArquillianTest
+@Tag("smoke-payara")
 public class SlowFallbackIT {
 
     private static final Semaphore SERVICE = new Semaphore(0);

@@ -25,11 +25,13 @@ import org.eeoutbox.tests.TestDatabase;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
+@Tag("smoke-payara")
 class InboxIT
         implements InboxEffectContract,
                 InboxAckContract,

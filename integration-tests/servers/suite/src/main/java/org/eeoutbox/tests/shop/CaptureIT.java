@@ -3,9 +3,12 @@ package org.eeoutbox.tests.shop;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
 
 /** With the default, which persists entities. */
 @ArquillianTest
+@Tag("smoke-payara")
+@Tag("smoke-wildfly")
 class CaptureIT extends CaptureContract {
 
     @Deployment

@@ -40,10 +40,13 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From a committed transaction to the broker. */
 @ArquillianTest
+@Tag("default-payara")
+@Tag("smoke-wildfly")
 class DeliveryIT {
 
     @Inject

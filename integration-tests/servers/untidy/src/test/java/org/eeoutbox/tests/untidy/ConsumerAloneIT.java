@@ -6,10 +6,12 @@ import jakarta.inject.Inject;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.untidy.events.OrderPlaced;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Does not inject the resource, so no deployed bean fires the shared jar's event. */
 @OutboxTest(exclude = Migration.class)
+@Tag("smoke")
 class ConsumerAloneIT {
     @Inject
     Billing billing;
