@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param channel as the consumer's {@code @Incoming} names it
  * @param consumer the consumer's name
- * @param type that of the events; empty if the consumer takes any
+ * @param type that of the events; empty if the consumer takes any, or if the command delivers several types
  * @param from since when the consumer should have got the events, by the database's clock
  * @param until when such a node has last delivered one
  * @param explanation what has happened and what to do, for people

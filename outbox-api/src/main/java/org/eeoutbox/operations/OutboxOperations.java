@@ -2,6 +2,7 @@ package org.eeoutbox.operations;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.spi.Tenants;
@@ -312,7 +313,8 @@ public interface OutboxOperations {
 
     /**
      * Delivers published events to one {@code @Idempotent} consumer that has missed them, as in a {@link ConsumerGap}. No other
-     * consumer and no broker gets them. They may come after later events, and are retried or quarantined like parked events.
+     * consumer and no broker gets them. An aggregate's missed events keep their order, and are retried or quarantined like
+     * parked events. They may come after later events that the consumer has not missed.
      *
      * <p>An event counts as missed if the inbox has no key of it for that consumer. So select none from before the consumer had its
      * present {@code @Idempotent} name, and none that is older than the inbox's retention.
@@ -327,6 +329,24 @@ public interface OutboxOperations {
      */
     default BulkOutcome catchUp(
             EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot deliver missed events.");
+    }
+
+    /**
+     * Delivers missed events as {@link #catchUp(EventCriteria, String, Intent, Consumer)} does, but can select several types. Its dry
+     * run also counts the events that would come out of order.
+     *
+     * @param criteria published events, with a channel and a time range, and without a consumer
+     * @param types the event types to deliver; empty for all that the consumer takes
+     * @param consumer the value of its {@code @Idempotent}
+     * @param intent the reason, and whether this is a dry run
+     * @param progress gets the totals after every transaction, on the caller's thread
+     * @return the counts
+     * @throws org.eeoutbox.OutboxOperationException if no running application has the consumer, or its inbox cannot show what it has missed
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default CatchUpReport catchUp(
+            EventCriteria criteria, Set<String> types, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot deliver missed events.");
     }
 

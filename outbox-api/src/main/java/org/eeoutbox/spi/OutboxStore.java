@@ -35,6 +35,14 @@ public interface OutboxStore {
     default void offerTypes(Map<ServedConsumer, Set<String>> types) {}
 
     /**
+     * Gives the names that the {@linkplain #offer offered} consumers would have had without {@code @Idempotent}, so that a catch-up
+     * does not repeat the effects of that time. Called like {@link #offer}.
+     *
+     * @param names the other names of each idempotent consumer; ignored by default
+     */
+    default void offerNamesWithoutInbox(Map<ServedConsumer, Set<String>> names) {}
+
+    /**
      * Makes the store ready for a set of channels: checks the schema and registers what it does not know yet. Called
      * once, before any method but {@link #offer}.
      *

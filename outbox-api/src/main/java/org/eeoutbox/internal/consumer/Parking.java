@@ -120,6 +120,14 @@ public interface Parking {
     boolean followsSkip(OutboxEvent copy, String consumer);
 
     /**
+     * Finds out whether a parked event has to wait for a catch-up.
+     *
+     * @param copy the parked event
+     * @return whether the request for an earlier, missed event of its aggregate is waiting or quarantined
+     */
+    boolean followsMissed(OutboxEvent copy);
+
+    /**
      * Parks a copy of an event and commits, unless the copy exists already. An ordered copy goes behind its aggregate's
      * earlier ones.
      *

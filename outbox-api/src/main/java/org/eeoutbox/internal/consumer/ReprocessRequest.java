@@ -34,6 +34,12 @@ public final class ReprocessRequest {
     public static final int FORMAT = 2;
 
     /**
+     * The {@code format} of a request for a missed event that releases up to 9 must leave to newer nodes. They do not keep
+     * such requests in order, and release 8 repeats the effect of an event that a broker has delivered meanwhile.
+     */
+    public static final int CATCH_UP_FORMAT = 3;
+
+    /**
      * The header that preserves the original event's time, sequence and previous sequence, since a request has other
      * values in those columns.
      */
@@ -41,6 +47,9 @@ public final class ReprocessRequest {
 
     /** The header that marks a request for an event that the consumer has missed. */
     private static final String MISSED = "outbox.missed";
+
+    /** The value of {@link #MISSED} once the aggregate has continued without the event. It is no longer than "true", so it always fits. */
+    private static final String SKIPPED = "skip";
 
     private static final Set<String> OWN = Set.of(HEADER, ROW, MISSED, ParkingChannel.ORIGINAL_ID);
 
@@ -126,6 +135,30 @@ public final class ReprocessRequest {
      */
     public static boolean repeatsEffect(Map<String, String> headers) {
         return isMarked(headers) && !headers.containsKey(MISSED);
+    }
+
+    /**
+     * Checks whether a row is a request for a missed event that the later ones of its aggregate must wait for.
+     *
+     * @param headers of a row on a consumer's channel
+     * @return false for an event that is unordered or was {@linkplain #skipped skipped}
+     */
+    public static boolean keepsOrder(Map<String, String> headers) {
+        return isMarked(headers)
+                && !headers.getOrDefault(MISSED, SKIPPED).equals(SKIPPED)
+                && sequence(headers).isPresent();
+    }
+
+    /**
+     * Marks a request for a missed event, so that its aggregate continues without it.
+     *
+     * @param request the request's headers
+     * @return its new headers
+     */
+    public static Map<String, String> skipped(Map<String, String> request) {
+        Map<String, String> headers = new TreeMap<>(request);
+        headers.put(MISSED, SKIPPED);
+        return headers;
     }
 
     /**

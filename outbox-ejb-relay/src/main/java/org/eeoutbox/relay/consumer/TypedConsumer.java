@@ -116,15 +116,20 @@ public final class TypedConsumer {
         return Optional.of(types);
     }
 
-    /** Describes this consumer's event types for other nodes, so that they can report the events that it misses. */
-    public List<MissedEvents.Interest> interests(MissedEvents.Transport transport) {
-        boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
+    /** The other names that this consumer would have without {@code @Idempotent}, which are those of its classes. */
+    public Set<String> namesWithoutInbox() {
         Set<String> classNames = new HashSet<>();
         methods.forEach(each -> classNames.add(each.consumer().beanClass().getSimpleName()));
         channel.consumers().forEach(each -> classNames.remove(each.name()));
+        return Set.copyOf(classNames);
+    }
+
+    /** Describes this consumer's event types for other nodes, so that they can report the events that it misses. */
+    public List<MissedEvents.Interest> interests(MissedEvents.Transport transport) {
+        boolean once = methods.stream().allMatch(each -> each.traits().alwaysStoresKey());
         return types().orElse(Set.of(MissedEvents.ANY_TYPE)).stream()
                 .map(type -> new MissedEvents.Interest(
-                        new MissedEvents.Events(channel.name(), type), name, once, transport, Set.copyOf(classNames)))
+                        new MissedEvents.Events(channel.name(), type), name, once, transport, namesWithoutInbox()))
                 .toList();
     }
 

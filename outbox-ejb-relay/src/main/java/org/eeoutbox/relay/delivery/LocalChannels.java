@@ -46,6 +46,7 @@ final class LocalChannels {
     private final Map<String, Listed> listed = new ConcurrentHashMap<>();
     private final List<ServedConsumer> served = new ArrayList<>();
     private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
+    private final Map<ServedConsumer, Set<String>> namesWithoutInbox = new HashMap<>();
     private final FormerChannels former = new FormerChannels();
 
     LocalChannels(Routes routes, DeliveryEngine.Defaults defaults) {
@@ -91,6 +92,7 @@ final class LocalChannels {
                 var offered = new ServedConsumer(
                         channel, consumer.name(), consumer.consumer().isIdempotent());
                 served.add(offered);
+                namesWithoutInbox.put(offered, consumer.consumer().namesWithoutInbox());
                 consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
             }
         }
@@ -115,6 +117,7 @@ final class LocalChannels {
                         : brokers.byChannel().apply(channel),
                 List.copyOf(served),
                 Map.copyOf(types),
+                Map.copyOf(namesWithoutInbox),
                 former.names(),
                 event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param byChannel is asked once for each channel
  * @param consumers those that have a channel of their own, for parked events and requests to reprocess
  * @param types the event types that each of them takes, unless it takes any
+ * @param namesWithoutInbox the other names that each of them would have without {@code @Idempotent}
  * @param formerChannels those of the consumers' former names; they are polled, but neither registered nor offered
  * @param whyKept tells why this relay must leave an event where it is, if it must; may block
  */
@@ -25,6 +26,7 @@ public record Destinations(
         Function<String, Destination> byChannel,
         List<ServedConsumer> consumers,
         Map<ServedConsumer, Set<String>> types,
+        Map<ServedConsumer, Set<String>> namesWithoutInbox,
         Set<String> formerChannels,
         Function<OutboxEvent, Optional<Kept>> whyKept) {
 
@@ -34,7 +36,7 @@ public record Destinations(
             List<ServedConsumer> consumers,
             Map<ServedConsumer, Set<String>> types,
             Function<OutboxEvent, Optional<Kept>> whyKept) {
-        this(byChannel, consumers, types, Set.of(), whyKept);
+        this(byChannel, consumers, types, Map.of(), Set.of(), whyKept);
     }
 
     /** Destinations whose consumers may take any type. */
@@ -72,6 +74,7 @@ public record Destinations(
                 byChannel,
                 consumers,
                 types,
+                namesWithoutInbox,
                 formerChannels,
                 event -> first.apply(event).or(() -> whyKept.apply(event)));
     }

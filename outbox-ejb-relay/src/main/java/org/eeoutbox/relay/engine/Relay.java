@@ -145,6 +145,7 @@ public final class Relay {
         }
         store.offer(destinations.consumers());
         store.offerTypes(destinations.types());
+        store.offerNamesWithoutInbox(destinations.namesWithoutInbox());
     }
 
     /**

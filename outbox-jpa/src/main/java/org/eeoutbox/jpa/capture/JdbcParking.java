@@ -17,9 +17,11 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.Chunks;
@@ -30,6 +32,7 @@ import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
@@ -39,6 +42,7 @@ import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
@@ -127,6 +131,21 @@ public final class JdbcParking implements Parking {
     @Override
     public boolean followsSkip(OutboxEvent copy, String consumer) {
         return read(sql -> new SkippedCopies(sql, copy).excusePredecessor(consumer));
+    }
+
+    @Override
+    public boolean followsMissed(OutboxEvent copy) {
+        OutboxMessage message = copy.message();
+        Position own = new EventOrder(message.headers()).position().orElse(null);
+        if (own == null) {
+            return false;
+        }
+        var aggregate = new BlockedAggregates.Key(message.aggregateType(), message.aggregateId());
+        // A copy gets its position when it is parked, so later events may have lower positions too.
+        return read(sql -> new CatchUpQueue(sql, copy.channel(), aggregate).firstBefore(copy.position(), Set.of()))
+                .flatMap(first -> ReprocessRequest.sequence(first.headers()))
+                .filter(sequence -> Long.parseLong(sequence) < own.sequence())
+                .isPresent();
     }
 
     @Override

@@ -7,6 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.internal.tenant.Stores;
@@ -32,6 +33,7 @@ import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventContent;
@@ -226,9 +228,15 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public BulkOutcome catchUp(EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
+        return catchUp(criteria, Set.of(), consumer, intent, progress).outcome();
+    }
+
+    @Override
+    public CatchUpReport catchUp(
+            EventCriteria criteria, Set<String> types, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
         return access().change(
                         Subject.of(criteria),
-                        operator -> new CatchUp(operator, intent, criteria, consumer).run(progress));
+                        operator -> new CatchUp(operator, intent, criteria, consumer).run(types, progress));
     }
 
     @Override

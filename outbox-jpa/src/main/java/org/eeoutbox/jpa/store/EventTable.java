@@ -10,6 +10,7 @@ import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.ClaimedQueues;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -24,6 +25,10 @@ public final class EventTable {
 
     /** The newest format of rows that this release understands, apart from that of a request to reprocess. */
     public static final int FORMAT = 1;
+
+    /** The SQL condition that a row of a parking channel is an operator's request, and no parked copy. */
+    public static final String IS_REQUEST =
+            "format IN (" + ReprocessRequest.FORMAT + ", " + ReprocessRequest.CATCH_UP_FORMAT + ")";
 
     /**
      * A row as it was read.

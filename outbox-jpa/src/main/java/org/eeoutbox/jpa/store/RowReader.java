@@ -97,7 +97,7 @@ public final class RowReader implements Sql.Mapper<Row> {
     }
 
     private boolean isRequest(int format) {
-        return format == ReprocessRequest.FORMAT
+        return (format == ReprocessRequest.FORMAT || format == ReprocessRequest.CATCH_UP_FORMAT)
                 && ParkingChannel.parse(shard.channel()).isPresent();
     }
 

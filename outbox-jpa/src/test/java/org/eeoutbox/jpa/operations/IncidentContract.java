@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Discarding events in any state, and retrying many at once, with the production roles. */
-abstract class IncidentContract extends StackTraceContract {
+abstract class IncidentContract extends MissedEventsContract {
 
     private static final EventCriteria ORDERS =
             EventCriteria.in(EventState.WAITING).channel("orders");

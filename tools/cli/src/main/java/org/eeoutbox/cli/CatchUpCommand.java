@@ -2,7 +2,10 @@ package org.eeoutbox.cli;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -31,8 +34,8 @@ final class CatchUpCommand extends ChangeCommand {
             description = "The value of the consumer's @Idempotent.")
     private String consumer = "";
 
-    @Option(names = "--type", paramLabel = "TYPE", description = "Only events of this type.")
-    private @Nullable String type;
+    @Option(names = "--type", paramLabel = "TYPE", description = "Only events of this type. Can be repeated.")
+    private List<String> types = new ArrayList<>();
 
     @Option(
             names = "--from",
@@ -58,9 +61,8 @@ final class CatchUpCommand extends ChangeCommand {
         EventCriteria events = EventCriteria.in(EventState.PUBLISHED)
                 .channel(channel)
                 .between(requireNonNull(from).instant(), requireNonNull(until).instant());
-        if (type != null) {
-            events = events.type(type);
-        }
-        return report(report, operations.catchUp(events, consumer, intent, this::progress), List.of());
+        CatchUpReport result = operations.catchUp(events, Set.copyOf(types), consumer, intent, this::progress);
+        report.catchUp(result, intent.dryRun());
+        return exitCode(result.outcome());
     }
 }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
@@ -75,6 +76,13 @@ final class JsonReport implements Report {
     @Override
     public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         print(counts(outcome, affected, dryRun));
+    }
+
+    @Override
+    public void catchUp(CatchUpReport result, boolean dryRun) {
+        JsonObjectBuilder json = counts(result.outcome(), List.of(), dryRun);
+        result.overtaken().ifPresent(count -> json.add("overtaken", count));
+        print(json);
     }
 
     @Override

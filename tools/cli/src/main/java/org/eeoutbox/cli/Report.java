@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.ListedEvent;
@@ -22,6 +23,8 @@ interface Report {
 
     /** The command has explained {@code affected} on standard error before it began, so only JSON repeats it. */
     void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun);
+
+    void catchUp(CatchUpReport result, boolean dryRun);
 
     void discard(DiscardReport result, boolean dryRun);
 }

@@ -12,6 +12,7 @@ import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventDetails;
@@ -197,6 +198,16 @@ final class TableReport implements Report {
     public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
         out.println((dryRun ? "Would be done: " : "Done: ") + outcome.done() + " of " + outcome.matched() + " events.");
         outcome.passedOver().forEach((reason, count) -> out.println("Passed over: " + count + " (" + reason + ")."));
+    }
+
+    @Override
+    public void catchUp(CatchUpReport result, boolean dryRun) {
+        bulk(result.outcome(), List.of(), dryRun);
+        long overtaken = result.overtaken().orElse(0);
+        if (overtaken > 0) {
+            out.println("Out of order: " + overtaken
+                    + " (the consumer has already processed a later event of their aggregate).");
+        }
     }
 
     @Override

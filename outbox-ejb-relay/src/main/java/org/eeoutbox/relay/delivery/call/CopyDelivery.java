@@ -204,9 +204,12 @@ public final class CopyDelivery extends Delivery {
         }
         ConsumerParking parking = consumer.parking();
         if (routes.hasTenants() && parking != null && parking.followsOwnQueue(route, store, row.message())) {
-            Exception reason = new RetryAfterException(
-                    "Earlier events of its aggregate are parked under its tenant.", BEHIND_OWN_QUEUE);
-            return progress.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), reason, BEHIND_OWN_QUEUE));
+            return waitBecause("Earlier events of its aggregate are parked under its tenant.", progress);
+        }
+        if (!request
+                && consumer.consumer().isIdempotent()
+                && store.parking().get().followsMissed(row)) {
+            return waitBecause("A catch-up has yet to deliver an earlier event of its aggregate.", progress);
         }
         if (parking != null && !parking.former().isEmpty() && !request) {
             Optional<CallVerdict> instead = new TakenOverCopies(consumer, parking).examine(copy, route);
@@ -220,6 +223,11 @@ public final class CopyDelivery extends Delivery {
                 progress, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), supervision);
         consumer.log().recovery(progress, event, copy);
         return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
+    }
+
+    private NextAction waitBecause(String reason, ConsumerProgress progress) {
+        Exception cause = new RetryAfterException(reason, BEHIND_OWN_QUEUE);
+        return progress.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), cause, BEHIND_OWN_QUEUE));
     }
 
     /**

@@ -4,10 +4,12 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -27,8 +29,10 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.operations.BulkOutcome;
+import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
@@ -42,7 +46,7 @@ public final class CatchUp {
     private static final String DISCARDED = "an operator has discarded them";
 
     /** One transaction's result, with a reason for each event that it has passed over. */
-    private record Step(int requested, List<String> passedOver) {}
+    private record Step(List<EventInfo> requested, List<String> passedOver) {}
 
     private final Operator operator;
     private final Intent intent;
@@ -71,31 +75,46 @@ public final class CatchUp {
         this.ownChannel = Parking.channel(channel, consumer);
     }
 
-    public BulkOutcome run(Consumer<BulkOutcome> progress) {
-        List<String> types = operator.run("find the consumer", session -> {
+    /** Delivers the events of the selected types, or of all that the consumer takes if none is selected. */
+    public CatchUpReport run(Set<String> selected, Consumer<BulkOutcome> progress) {
+        selected.forEach(criteria::type); // Rejects a text that no database can compare.
+        CatchUpSupport support = operator.run("find the consumer", session -> {
             requireInbox(session.sql());
-            return new RolloutTable(session.sql()).types(channel, consumer);
+            return requireSafeNodes(session);
         });
+        List<String> types = operator.run(
+                "find the consumer's types", session -> new RolloutTable(session.sql()).types(channel, consumer));
         Instant start = operator.now();
-        EventQuery query = EventQuery.of(criteria).and("e.published_at <= ?", start);
-        if (!types.isEmpty()) {
-            query = query.and("e.type IN (" + Sql.repeat("?", types.size()) + ")", types.toArray());
-        }
+        EventQuery query =
+                ofTypes(ofTypes(EventQuery.of(criteria), types), selected).and("e.published_at <= ?", start);
+        OvertakenEvents overtaken = new OvertakenEvents(operator, channel, consumer);
         query.forEachPage(operator, PAGE, rows -> {
             List<EventInfo> events = rows.stream().map(LocatedEvent::info).toList();
-            Step step = operator.run("deliver missed events", intent.dryRun(), session -> step(session, events));
+            Step step =
+                    operator.run("deliver missed events", intent.dryRun(), session -> step(session, events, support));
             step.passedOver().forEach(reason -> passedOver.merge(reason, 1L, Long::sum));
-            matched += step.requested() + step.passedOver().size();
-            done += step.requested();
+            matched += step.requested().size() + step.passedOver().size();
+            done += step.requested().size();
+            if (intent.dryRun()) {
+                step.requested().forEach(overtaken::add);
+            }
             progress.accept(new BulkOutcome(matched, done, passedOver));
         });
         if (matched == done + passedOver.getOrDefault(DISCARDED, 0L)) {
             operator.run(
                     "close the consumer's gaps",
                     intent.dryRun(),
-                    session -> new RolloutTable(session.sql()).caughtUp(criteria, start, consumer));
+                    session -> new RolloutTable(session.sql()).caughtUp(criteria, selected, start, consumer));
         }
-        return new BulkOutcome(matched, done, passedOver);
+        return new CatchUpReport(
+                new BulkOutcome(matched, done, passedOver),
+                intent.dryRun() ? OptionalLong.of(overtaken.count()) : OptionalLong.empty());
+    }
+
+    private static EventQuery ofTypes(EventQuery query, Collection<String> types) {
+        return types.isEmpty()
+                ? query
+                : query.and("e.type IN (" + Sql.repeat("?", types.size()) + ")", types.toArray());
     }
 
     private void requireInbox(Sql sql) throws SQLException {
@@ -115,15 +134,41 @@ public final class CatchUp {
         }
     }
 
+    /** Releases up to 8 are recognised by their not recording a broker's consumers in outbox_rollout. */
+    private CatchUpSupport requireSafeNodes(Session session) throws SQLException {
+        CatchUpSupport support = CatchUpSupport.read(session.sql(), channel, consumer);
+        boolean readsBroker = session.subscriptions().stream()
+                .anyMatch(row -> row.subscription().ownChannel().equals(ownChannel)
+                        && !row.subscription().local());
+        if (!support.running() && readsBroker && new RolloutTable(session.sql()).lacks(channel, consumer)) {
+            throw new OutboxOperationException(
+                    "Only nodes of release 8 or earlier have the consumer '" + consumer
+                            + "'. They would process an event twice if the broker still delivers it. Upgrade them, and run this again.");
+        }
+        return support;
+    }
+
+    /** The oldest missed event is checked first, so a refusal comes before any request is stored. */
+    private void requireKeyExpected(EventInfo missed, Instant from) {
+        if (missed.since().isBefore(from)) {
+            throw new OutboxOperationException(
+                    "The consumer '" + consumer + "' has run without @Idempotent, so the inbox does not show"
+                            + " whether it has processed event " + missed.id()
+                            + ". Select only later events with --from=" + from
+                            + ". Among the earlier ones, find those that have had no effect, and reprocess each.");
+        }
+    }
+
     /** The locks keep other requests and erasures away. */
-    private Step step(Session session, List<EventInfo> events) throws SQLException {
+    private Step step(Session session, List<EventInfo> events, CatchUpSupport support) throws SQLException {
         session.lockAgainstOperators(channel);
         session.lockAgainstOperators(ownChannel);
         RequestRows requests = new RequestRows(session.sql(), ownChannel);
         requests.register(channel);
         ConsumerTraces traces = new ConsumerTraces(session.sql(), channel, consumer, events);
         Set<UUID> seen = new HashSet<>();
-        List<UUID> requested = new ArrayList<>();
+        int format = support.running() ? ReprocessRequest.CATCH_UP_FORMAT : ReprocessRequest.FORMAT;
+        List<EventInfo> requested = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
         for (EventInfo event : events) {
             if (traces.hasReceived(event) || !seen.add(event.id())) {
@@ -135,20 +180,22 @@ public final class CatchUp {
                 reasons.add(
                         "an earlier event of their aggregate is parked; run this again once that is processed or discarded");
             } else {
-                request(requests, event).ifPresentOrElse(reasons::add, () -> requested.add(event.id()));
+                requireKeyExpected(event, support.keysExpectedFrom());
+                request(requests, event, format).ifPresentOrElse(reasons::add, () -> requested.add(event));
             }
         }
         if (!requested.isEmpty()) {
             String detail = "The consumer '" + consumer + "' gets " + requested.size()
-                    + " missed events of the channel '" + channel + "', from event " + requested.get(0) + " to "
-                    + requested.get(requested.size() - 1) + ".";
+                    + " missed events of the channel '" + channel + "', from event "
+                    + requested.get(0).id() + " to "
+                    + requested.get(requested.size() - 1).id() + ".";
             Audit.write(session, "catch-up", intent, new Decision(/* done= */ true, detail, null, null));
         }
-        return new Step(requested.size(), reasons);
+        return new Step(requested, reasons);
     }
 
     /** Stores the request, or returns why it cannot. */
-    private static Optional<String> request(RequestRows requests, EventInfo event) throws SQLException {
+    private static Optional<String> request(RequestRows requests, EventInfo event, int format) throws SQLException {
         OutboxEvent row =
                 History.find(requests.sql(), event.id(), event.since()).orElse(null);
         if (row == null) {
@@ -159,7 +206,7 @@ public final class CatchUp {
         if (!Reprocess.fits(headers)) {
             return Optional.of("their headers leave no room for those of a request");
         }
-        requests.insert(id, row, headers);
+        requests.insert(id, row, headers, format);
         return Optional.empty();
     }
 }

@@ -49,7 +49,7 @@ final class ConsumerTraces {
                 .and(Fragment.in("event_id", keys))));
     }
 
-    /** One statement sees a row that a relay is moving in one of the tables. */
+    /** Reads all tables in one statement, so that a row which a relay moves between them is not overlooked. */
     private void readParked(Sql sql, String ownChannel, List<EventInfo> events) throws SQLException {
         List<String> aggregates =
                 events.stream().map(event -> event.aggregate().id()).distinct().toList();

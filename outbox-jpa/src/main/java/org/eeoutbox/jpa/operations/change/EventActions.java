@@ -14,11 +14,14 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Repair;
@@ -85,6 +88,10 @@ public final class EventActions {
         DiscardedEvent discarded = DiscardedEvent.read(session, row);
         Transitions transitions = session.transitions(row.shardId());
         transitions.discard(event.id(), event.state());
+        if (discarded.request()) {
+            AggregateKey key = event.aggregate();
+            new CatchUpQueue(session.sql(), key.channel(), new BlockedAggregates.Key(key.type(), key.id())).resume();
+        }
         Unblocked freed =
                 blocks ? withPending(transitions.skip(event.aggregate(), event.id()), pending) : Unblocked.NONE;
         return discarded.decision(freed);

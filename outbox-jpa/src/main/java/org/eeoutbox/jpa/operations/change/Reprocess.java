@@ -204,7 +204,7 @@ public final class Reprocess {
         requireRoom(headers);
         RequestRows rows = new RequestRows(sql, channel);
         rows.register(consumer.channel());
-        rows.insert(request, row, headers);
+        rows.insert(request, row, headers, ReprocessRequest.FORMAT);
         AggregateKey aggregate = new AggregateKey(
                 channel, source.aggregate().type(), source.aggregate().id());
         return new Decision(true, explanation(consumer, source, request), aggregate, request)
@@ -224,7 +224,10 @@ public final class Reprocess {
                 channel, aggregate, Fragment.of("headers LIKE ? ESCAPE '!'", "%\"" + ReprocessRequest.HEADER + "\":%"));
     }
 
-    /** One statement sees a row that a relay is moving in one of the tables. */
+    /**
+     * Refuses the request if a matching copy is pending, waiting or quarantined. The three tables are read in one statement, since
+     * separate queries could overlook a row that a relay moves between them.
+     */
     private void refuseIfAny(String channel, @Nullable AggregateKey aggregate, Fragment copies)
             throws SQLException, Refusal {
         Fragment condition = Fragment.of("channel = ?", channel)
@@ -237,7 +240,7 @@ public final class Reprocess {
                     .where(condition));
         }
         Sql.Mapper<String> mapper = row -> stillThere(
-                (row.getInt("format") == ReprocessRequest.FORMAT ? "The earlier request " : "The parked copy ")
+                (row.getInt("format") >= ReprocessRequest.FORMAT ? "The earlier request " : "The parked copy ")
                         + sql.uuid(row, "id") + " on " + channel,
                 row.getInt("quarantined") == 1);
         Optional<String> obstacle = sql.first(mapper, Fragment.join(" UNION ALL ", selects));

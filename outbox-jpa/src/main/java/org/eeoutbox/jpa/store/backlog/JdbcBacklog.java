@@ -239,7 +239,7 @@ public final class JdbcBacklog implements Backlog {
      * count.
      */
     boolean hasQuarantinedCopies(String channel) {
-        String copies = "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND format <> " + ReprocessRequest.FORMAT;
+        String copies = "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND format < " + ReprocessRequest.FORMAT;
         return query(sql -> sql.exists(copies + sql.syntax().limit(1), channel));
     }
 

@@ -45,9 +45,17 @@ public final class ConsumerTable {
      */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
+    /** Work that precedes the renewal of an idempotent consumer's row, in the same transaction. */
+    public interface BeforeRenewal {
+        /** The types are empty if the consumer takes any. */
+        void run(Sql sql, ServedConsumer consumer, Set<String> types, Set<String> namesWithoutInbox)
+                throws SQLException;
+    }
+
     private final LongSupplier clock;
     private volatile List<ServedConsumer> own = List.of();
     private volatile Map<ServedConsumer, Set<String>> types = Map.of();
+    private volatile Map<ServedConsumer, Set<String>> namesWithoutInbox = Map.of();
     private volatile long dueAt;
 
     public ConsumerTable(LongSupplier nanoClock) {
@@ -67,6 +75,10 @@ public final class ConsumerTable {
         types = Map.copyOf(taken);
     }
 
+    public void offerNamesWithoutInbox(Map<ServedConsumer, Set<String>> names) {
+        namesWithoutInbox = Map.copyOf(names);
+    }
+
     /**
      * Returns the parking channels of this relay's consumers, which contain their parked events and requests to
      * reprocess.
@@ -81,14 +93,14 @@ public final class ConsumerTable {
      * Renews the rows of this relay's consumers when that is due. A failure is only logged: delivery continues, and an
      * operator's request to reprocess is refused with the possible causes.
      */
-    public void renewIfDue(SqlRunner relay) {
+    public void renewIfDue(SqlRunner relay, BeforeRenewal before) {
         long now = clock.getAsLong();
         if (own.isEmpty() || now - dueAt < 0) {
             return;
         }
         dueAt = now + RETRY.toNanos();
         try {
-            if (relay.commit(this::write)) {
+            if (relay.commit(sql -> write(sql, before))) {
                 dueAt = now + RENEWAL.toNanos();
             }
         } catch (SQLException e) {
@@ -97,7 +109,7 @@ public final class ConsumerTable {
     }
 
     /** Inserts or updates the row of each consumer. Returns false if the schema is too old to have outbox_consumer. */
-    private boolean write(Sql sql) throws SQLException {
+    private boolean write(Sql sql, BeforeRenewal before) throws SQLException {
         if (!Migrations.has(sql, SCHEMA_VERSION)) {
             return false;
         }
@@ -109,6 +121,10 @@ public final class ConsumerTable {
                 "UPDATE outbox_consumer SET types = ?, types_seen_at = seen_at WHERE channel = ? AND consumer = ?";
         boolean hasTypes = Migrations.has(sql, TYPES_VERSION);
         for (ServedConsumer each : own) {
+            if (each.idempotent()) {
+                before.run(
+                        sql, each, types.getOrDefault(each, Set.of()), namesWithoutInbox.getOrDefault(each, Set.of()));
+            }
             if (sql.update(update, each.idempotent(), each.channel(), each.name()) == 0) {
                 sql.update(insert, each.idempotent(), each.channel(), each.name());
             }

@@ -34,10 +34,9 @@ public record RequestRows(Sql sql, String channel) {
     }
 
     /**
-     * Inserts a request to reprocess an event. Like a replayed event, the request is due at once, blocks nothing, and
-     * keeps the original's position.
+     * Inserts a request to reprocess an event. The request is due at once, and keeps the original's position.
      */
-    public void insert(UUID id, OutboxEvent repeated, Map<String, String> headers) throws SQLException {
+    public void insert(UUID id, OutboxEvent repeated, Map<String, String> headers, int format) throws SQLException {
         OutboxMessage message = repeated.message();
         sql.update(
                 "INSERT INTO outbox_waiting (channel, shard, position, id, aggregatetype, aggregateid, type, schema_version,"
@@ -54,7 +53,7 @@ public record RequestRows(Sql sql, String channel) {
                 message.contentType(),
                 Headers.toColumn(sql, headers),
                 message.payload().orElse(null),
-                ReprocessRequest.FORMAT,
+                format,
                 Waiting.REPLAY);
     }
 }

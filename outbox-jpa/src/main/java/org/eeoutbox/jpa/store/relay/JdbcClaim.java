@@ -19,6 +19,7 @@ import org.eeoutbox.jpa.store.EventTable.Row;
 import org.eeoutbox.jpa.store.RelayTransaction;
 import org.eeoutbox.jpa.store.RowReader;
 import org.eeoutbox.jpa.store.state.BlockedQueues;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Limits;
@@ -38,6 +39,10 @@ final class JdbcClaim implements Claim {
 
     private final Map<BlockedAggregates.Key, UUID> last = new HashMap<>();
     private final Set<Claimed> settledAhead = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Requests for missed events whose predecessors are unfinished, which the settlement postpones. */
+    private List<UUID> blockedRequests = List.of();
+
     private int found;
     private long bytes;
     private boolean more;
@@ -73,7 +78,9 @@ final class JdbcClaim implements Claim {
             // due events.
             due = claims.reader().dueExcept(sql, shard, running.heldBack(), most, mostBytes, mapper);
         }
-        due.forEach(this::add);
+        DueRequests sorted = DueRequests.sort(sql, shard.channel(), due);
+        sorted.ready().forEach(this::add);
+        blockedRequests = sorted.blocked();
         List<Row> resuming = rows.stream().filter(Row::isResuming).toList();
         BlockedQueues queues = new BlockedQueues(sql, claims.dialect(), shard);
         for (int i = 0; i < resuming.size() && rows.size() < most && bytes < mostBytes; i++) {
@@ -81,7 +88,7 @@ final class JdbcClaim implements Claim {
             queues.successors(resuming.get(i), share, mostBytes - bytes).forEach(this::add);
         }
         boolean full = due.size() == most || bytes >= mostBytes;
-        more = (full && !rows.isEmpty()) || rows.size() == most || !resuming.isEmpty();
+        more = (full && !rows.isEmpty()) || rows.size() == most || !resuming.isEmpty() || !blockedRequests.isEmpty();
         return full;
     }
 
@@ -156,6 +163,12 @@ final class JdbcClaim implements Claim {
         List<Claimed> rest = outcome.published().stream()
                 .filter(each -> !settledAhead.contains(each))
                 .toList();
+        if (!blockedRequests.isEmpty()) {
+            transaction.change("postpone missed events of " + shard, sql -> {
+                CatchUpQueue.postpone(sql, blockedRequests);
+                return true;
+            });
+        }
         write(new Outcome(rest, outcome.failed()), held);
         transaction.endUnlessClaimed("settle events of " + shard);
         return found;

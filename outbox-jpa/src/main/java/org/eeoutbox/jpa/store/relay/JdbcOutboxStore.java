@@ -32,6 +32,7 @@ import org.eeoutbox.jpa.store.ShardNumbers;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.backlog.StrandedCopies;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.spi.OutboxStore;
@@ -117,6 +118,11 @@ public final class JdbcOutboxStore implements OutboxStore {
     @Override
     public void offerTypes(Map<ServedConsumer, Set<String>> types) {
         consumers.offerTypes(types);
+    }
+
+    @Override
+    public void offerNamesWithoutInbox(Map<ServedConsumer, Set<String>> names) {
+        consumers.offerNamesWithoutInbox(names);
     }
 
     @Override
@@ -206,7 +212,7 @@ public final class JdbcOutboxStore implements OutboxStore {
         } catch (SQLException e) {
             throw failed("poll for pending events", e);
         }
-        consumers.renewIfDue(runner);
+        consumers.renewIfDue(runner, CatchUpSupport::renew);
         return pending;
     }
 

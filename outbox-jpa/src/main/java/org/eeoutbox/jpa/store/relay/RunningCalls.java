@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.store.relay;
 
+import static org.eeoutbox.jpa.store.EventTable.IS_REQUEST;
+
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,8 +37,6 @@ record RunningCalls(Set<BlockedAggregates.Key> aggregates, Map<UUID, BlockedAggr
      * reservations, and the rest allows for nodes with other settings.
      */
     private static final Duration MARGIN = Duration.ofSeconds(30);
-
-    private static final String IS_REQUEST = "format = " + ReprocessRequest.FORMAT;
 
     /**
      * Finds a shard's running calls. Queries the database only if the due rows include a scheduled event or a request

@@ -7,6 +7,7 @@ import java.sql.Savepoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
@@ -34,10 +35,8 @@ public record RolloutTable(Sql sql) {
     }
 
     List<ConsumerGap> reported() throws SQLException {
-        return select("missed_until IS NOT NULL").stream()
-                .filter(RolloutRow::isReported)
-                .map(RolloutRow::gap)
-                .toList();
+        return GapReports.of(
+                select("consumer IN (SELECT consumer FROM outbox_rollout WHERE missed_until IS NOT NULL)"));
     }
 
     /**
@@ -57,8 +56,14 @@ public record RolloutTable(Sql sql) {
                 .anyMatch(row -> row.remedy() == Remedy.REPROCESS || row.remedy() == Remedy.GAINED_INBOX);
     }
 
+    /** Whether the table can be read, and no node has recorded a consumer in it. */
+    public boolean lacks(String channel, String consumer) throws SQLException {
+        return ifUsable(
+                any -> select("channel = ? AND consumer = ?", channel, consumer).isEmpty(), false);
+    }
+
     /** Returns a consumer's rows, except those of event types that it no longer accepts. */
-    private List<RolloutRow> newest(String channel, String consumer) throws SQLException {
+    List<RolloutRow> newest(String channel, String consumer) throws SQLException {
         List<RolloutRow> rows = ifUsable(any -> select("channel = ? AND consumer = ?", channel, consumer), List.of());
         return rows.stream()
                 .filter(row -> row.isRunning()
@@ -75,8 +80,12 @@ public record RolloutTable(Sql sql) {
      * Clears one consumer's reports of missed events that its catch-up has covered completely, and returns their
      * number.
      */
-    public int caughtUp(EventCriteria criteria, Instant start, String consumer) throws SQLException {
-        return close(criteria, start, Fragment.of("remedy <> ? AND consumer = ?", Remedy.BROKER.name(), consumer));
+    public int caughtUp(EventCriteria criteria, Set<String> types, Instant start, String consumer) throws SQLException {
+        return close(
+                criteria,
+                start,
+                Fragment.of("remedy <> ? AND consumer = ?", Remedy.BROKER.name(), consumer)
+                        .and(types.isEmpty() ? Fragment.EMPTY : Fragment.in("type", types)));
     }
 
     private int close(EventCriteria criteria, Instant start, Fragment rows) throws SQLException {
@@ -108,7 +117,7 @@ public record RolloutTable(Sql sql) {
      * Runs work on outbox_rollout. Returns {@code otherwise} if the schema is too old, or the role has not been granted
      * access since the migration.
      */
-    private <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
+    <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
         if (!Migrations.has(sql, SCHEMA_VERSION)) {
             return otherwise;
         }

@@ -161,6 +161,7 @@ public final class Transitions {
         List<Row> pending = new ArrayList<>();
         List<Row> waiting = new ArrayList<>();
         Set<BlockedAggregates.Key> pastSkip = new HashSet<>();
+        Set<BlockedAggregates.Key> catchingUp = new HashSet<>();
         int found = 0;
         for (Claimed claimed : acked) {
             Row row = (Row) claimed;
@@ -173,6 +174,9 @@ public final class Transitions {
                 found += remove(table(row), columns(row), List.of(row), history);
             } else if (row.isWaiting()) {
                 waiting.add(row);
+                if (CatchUpQueue.includes(row) && catchingUp.add(row.aggregate())) {
+                    new CatchUpQueue(sql, shard.channel(), row.aggregate()).resume();
+                }
                 if (row.isOrdered() && !row.isBehindBlock() && blocked.unblock(row)) {
                     unblocked.add(row.aggregate());
                 }
@@ -197,6 +201,9 @@ public final class Transitions {
         Row row = (Row) failed.claimed();
         if (row.isOrdered() && blocked.isHeldByAnother(row)) {
             return;
+        }
+        if (CatchUpQueue.includes(row) && failed.retryAfter().isEmpty() && !failed.hold()) {
+            new CatchUpQueue(sql, shard.channel(), row.aggregate()).skip(row);
         }
         if (moveFailed(failed, row) && row.isOrdered() && !blocked.hasSkippedLater(row)) {
             boolean held = failed.retryAfter().isPresent() || failed.hold();

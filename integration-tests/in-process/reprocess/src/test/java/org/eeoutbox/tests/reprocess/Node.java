@@ -2,6 +2,7 @@ package org.eeoutbox.tests.reprocess;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -87,6 +88,8 @@ final class Node implements Host, AutoCloseable {
                         : planned.byChannel().apply(channel),
                 planned.consumers(),
                 planned.types(),
+                planned.namesWithoutInbox(),
+                Set.of(),
                 planned.whyKept());
     }
 
