@@ -6,8 +6,14 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
@@ -16,9 +22,11 @@ import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.Server;
 import org.eeoutbox.tests.quickstart.ShopClient;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as each release compiled and configured them, with today's jars. */
@@ -27,39 +35,85 @@ class ReleasedWarIT {
     private static final Map<String, String> UNCHANGED_SINCE =
             Map.of("release-5/billing", "release-4", "release-6/orders", "release-5");
 
+    enum Defaults {
+        OWN,
+        SET_4
+    }
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
+
+    /** Release 9's examples logged no warning on that release. */
+    @Nested
+    class Release9 {
+        @ParameterizedTest
+        @EnumSource
+        void anOrderIsPublishedAndBilled(Defaults defaults) throws Exception {
+            assertNoWarning(billAnOrder("release-9", defaults));
+        }
+
+        @ParameterizedTest
+        @EnumSource
+        void theQuickstartDelivers(Defaults defaults) throws Exception {
+            assertNoWarning(runTheQuickstart("release-9", defaults));
+        }
+
+        @ParameterizedTest
+        @EnumSource
+        void eachTenantGetsItsOwnInvoice(Defaults defaults) throws Exception {
+            assertNoWarning(billTwoTenants("release-9", defaults));
+        }
+
+        private static void assertNoWarning(List<String> log) {
+            assertThat(log)
+                    .filteredOn(line -> line.contains("OUTBOX-") || line.contains("eeoutbox"))
+                    .isNotEmpty()
+                    .noneMatch(Pattern.compile("WARN|SEVERE|ERROR").asPredicate());
+        }
+    }
 
     /** Release 7 has the classes and configuration of release 6. */
     @ParameterizedTest
     @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
+        billAnOrder(release, Defaults.OWN);
+    }
+
+    /** Returns the logs of both servers. */
+    private List<String> billAnOrder(String release, Defaults defaults) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 3);
             kafka.createTopic("invoices", 3);
-            try (PayaraMicro orders = start(release, "orders", postgres, kafka)) {
+            try (PayaraMicro orders = start(release, "orders", defaults, postgres, kafka)) {
                 orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
                 new ShopClient(orders.uri().resolve("api/"))
                         .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
 
-                try (PayaraMicro billing = start(release, "billing", postgres, kafka)) {
+                try (PayaraMicro billing = start(release, "billing", defaults, postgres, kafka)) {
                     ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
                     billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
                     await().atMost(ShopClient.TIMEOUT)
                             .untilAsserted(
                                     () -> assertThat(invoices.get("invoices")).containsOnlyOnce("19.99"));
+                    return (Files.readString(orders.log()) + Files.readString(billing.log()))
+                            .lines()
+                            .toList();
                 }
             }
         }
     }
 
-    /** The later releases have the same classes and configuration. */
+    /** Releases 3 to 7 have the classes and configuration of release 2. */
     @ParameterizedTest
     @ValueSource(strings = {"release-2", "release-8"})
     void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/shop.war"), directory)
-                .withLibrariesOf(GettingStarted.WAR, jar -> true);
+        runTheQuickstart(release, Defaults.OWN);
+    }
+
+    /** Returns the server's log. */
+    private List<String> runTheQuickstart(String release, Defaults defaults) throws Exception {
+        War war = recorded(release, "shop", defaults).withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("shop"))
@@ -69,6 +123,7 @@ class ReleasedWarIT {
             shop.post("orders", "application/x-www-form-urlencoded", "total=19.99");
             await().atMost(ShopClient.TIMEOUT)
                     .untilAsserted(() -> assertThat(shop.get("orders/invoices")).containsOnlyOnce("19.99"));
+            return Files.readAllLines(server.log());
         }
     }
 
@@ -76,8 +131,13 @@ class ReleasedWarIT {
     @ParameterizedTest
     @ValueSource(strings = {"release-4", "release-5", "release-8"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
-        War war = War.copy(GettingStarted.CHECKOUT.resolve("compatibility/apps/" + release + "/tenants.war"), directory)
-                .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
+        billTwoTenants(release, Defaults.OWN);
+    }
+
+    /** Returns the server's log. */
+    private List<String> billTwoTenants(String release, Defaults defaults) throws Exception {
+        List<String> lines = new ArrayList<>();
+        War war = recorded(release, "tenants", defaults).withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
         Server.WILDFLY.run(war.path(), directory, (server, log) -> {
             URI orders = server.resolve("tenants/api/orders");
             Map<String, Integer> totals = Map.of("acme", 10, "globex", 20);
@@ -93,17 +153,33 @@ class ReleasedWarIT {
                             () -> assertThat(send(tenant, HttpRequest.newBuilder(orders.resolve("orders/invoices"))))
                                     .containsOnlyOnce("\"total\"")
                                     .contains("\"total\":" + total)));
+            lines.addAll(Files.readAllLines(log));
         });
+        return lines;
     }
 
     private static String send(String tenant, HttpRequest.Builder request) throws IOException, InterruptedException {
         return ShopClient.send(request.header("Tenant", tenant));
     }
 
-    private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
-        String recorded = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
+    private War recorded(String release, String name, Defaults defaults) throws IOException {
+        String folder = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
         War war = War.copy(
-                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + recorded + "/" + name + ".war"), directory);
+                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + folder + "/" + name + ".war"), directory);
+        if (defaults == Defaults.SET_4) {
+            try (FileSystem files = FileSystems.newFileSystem(war.path())) {
+                Path config = files.getPath("WEB-INF/classes", GettingStarted.CONFIG);
+                String own = Files.readString(config);
+                assertThat(own).containsOnlyOnce("outbox.defaults=3");
+                Files.writeString(config, own.replace("outbox.defaults=3", "outbox.defaults=4"));
+            }
+        }
+        return war;
+    }
+
+    private PayaraMicro start(String release, String name, Defaults defaults, Postgres postgres, KafkaBroker kafka)
+            throws IOException {
+        War war = recorded(release, name, defaults);
         switch (release) {
             // Its poms know no starter, and so get nothing that only the starter adds.
             case "release-1" ->

@@ -8,6 +8,7 @@ import org.eeoutbox.lab.Checkout;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds each release's example, on the version of Quarkus that it had, with today's extension. */
 @NullMarked
@@ -20,5 +21,23 @@ class QuarkusReleasedExampleIT {
 
         assertThat(QuarkusProject.copyOf(example).maven("verify"))
                 .contains("Tests run: " + tests + ", Failures: 0, Errors: 0");
+    }
+
+    /** Set 3 is the example's own. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theExampleOfRelease9LogsNoWarning(int defaults) throws IOException {
+        String config = "src/main/resources/application.properties";
+        QuarkusProject project = QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-9/quarkus"));
+        project.replace(config, "outbox.defaults=3", "outbox.defaults=" + defaults);
+        assertThat(project.directory().resolve(config)).content().contains("outbox.defaults=" + defaults);
+
+        String output = project.maven("verify");
+
+        assertThat(output).contains("Tests run: 3, Failures: 0, Errors: 0");
+        assertThat(output.lines())
+                .filteredOn(line -> line.contains("OUTBOX-"))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("WARN") || line.contains("ERROR"));
     }
 }
