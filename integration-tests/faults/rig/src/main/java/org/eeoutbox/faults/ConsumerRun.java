@@ -27,6 +27,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConsumerRun {
 
+    /** A node's first requests can time out, or get a connection that the previous run has broken. */
+    private static final int MOST_REQUESTS = 20;
+
     private final Cluster cluster;
 
     private final String name;
@@ -65,11 +68,27 @@ final class ConsumerRun {
     void start() throws SQLException, InterruptedException {
         new Tables(cluster.dataSource()).open(probes.accounts());
         cluster.downstream().respondWith(script);
+        if (cluster.consumers().parkEvents()) {
+            beginEndlessCalls();
+        }
         ServiceOutage.Kind outage = cluster.consumers().outage();
         if (outage != null) {
             ofOutage = new OutageWatch(cluster, name, probes, script.service()).carryOut(outage);
         }
         onCall.start();
+    }
+
+    /** Needs parking: without it, a hanging call holds back its partition's acks, which would hide a premature ack. */
+    private void beginEndlessCalls() throws SQLException {
+        List<String> accounts = probes.newAccounts(EndlessCalls.ACCOUNTS);
+        new Tables(cluster.dataSource()).open(accounts);
+        script.endless().begin(accounts);
+        for (int request = 0; request < MOST_REQUESTS; request++) {
+            if (!probes.fire(accounts).isEmpty()) {
+                return;
+            }
+        }
+        throw new IllegalStateException("No node has committed the events for " + accounts);
     }
 
     /** Safe to call from the saboteur's threads. */
@@ -113,6 +132,7 @@ final class ConsumerRun {
     /** Returns the probes' transactions. */
     List<Write> stop() throws InterruptedException {
         onCall.stop();
+        script.endless().end();
         return probes.writes();
     }
 
@@ -138,7 +158,9 @@ final class ConsumerRun {
                 new Evidence(due, rows, onCall.resolutions(), onCall.quarantined(), script.misbehavedKeys());
         List<Verdict.Finding> findings = new ArrayList<>(EffectChecker.check(evidence));
         findings.addAll(staleWrites(history.deliveries(), all));
-        Verdict verdict = new Verdict(0, 0, 0, rows.size(), findings, exercised).plus(ofOutage);
+        Verdict verdict = new Verdict(0, 0, 0, rows.size(), findings, exercised)
+                .plus(ofOutage)
+                .plus(script.endless().verdict());
         Set<String> ordered = due.stream().filter(Due::ordered).map(Due::key).collect(Collectors.toSet());
         Integer batchSize = cluster.consumers().batchSize();
         return batchSize == null ? verdict : verdict.plus(BatchChecker.check(all, ordered, batchSize));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param local whether there is no broker
  * @param concurrency null for the default
  * @param batchSize null for the default
- * @param onFailure {@code retry}, or {@code park} or its older spelling {@code quarantine}; null for the default
+ * @param onFailure {@code retry}, or {@code park} or its older spelling {@code quarantine}; null for the default, which parks
  * @param mirror whether a third consumer runs without the inbox
  * @param outage how the outage of shipping's service begins; null if runs have none
  */
@@ -54,7 +54,7 @@ record Consumers(
     }
 
     boolean parkEvents() {
-        return "park".equals(onFailure) || "quarantine".equals(onFailure);
+        return areDeployed() && !"retry".equals(onFailure);
     }
 
     /** On each node. A local channel has the relay's two workers by default. */
@@ -98,10 +98,6 @@ record Consumers(
         if (onFailure != null) {
             properties.put(prefix + "on-failure", onFailure);
         }
-        if (outage == ServiceOutage.Kind.REFUSES) {
-            // It has no @Idempotent name, so the outbox knows it by its class.
-            properties.put("outbox.consumer." + Workload.LEDGER + "@Shipping.circuit-breaker", "true");
-        }
         return properties;
     }
 
@@ -116,6 +112,7 @@ record Consumers(
                 Map.of(
                         prefix + "connector", "outbox-kafka",
                         prefix + "topic", Workload.LEDGER,
+                        prefix + "group.id", LOOPBACK,
                         prefix + "session.timeout.ms", "6000",
                         prefix + "heartbeat.interval.ms", "1500",
                         prefix + "auto.commit.interval.ms", "300");

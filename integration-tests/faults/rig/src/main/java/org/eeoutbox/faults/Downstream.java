@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +35,9 @@ final class Downstream implements AutoCloseable {
     interface Responder {
         /** Returns how the call has to end; may block. */
         String respond(Call call) throws InterruptedException;
+
+        /** A call reports that it was interrupted, and how long it had hung. */
+        default void interruptedAfter(Duration time) {}
     }
 
     Downstream() {
@@ -71,6 +75,9 @@ final class Downstream implements AutoCloseable {
                 boolean ordered = !words[3].equals("account.seen");
                 Call call = new Call(words[0], words[1], words[2], ordered, Boolean.parseBoolean(words[4]));
                 socket.getOutputStream().write(responder.respond(call).getBytes(UTF_8));
+            } else if (words.length == 2 && words[0].equals("interrupted")) {
+                responder.interruptedAfter(Duration.parse(words[1]));
+                socket.getOutputStream().write(SUCCEED.getBytes(UTF_8));
             }
         } catch (IOException e) {
             // The caller was killed.

@@ -167,7 +167,7 @@ public final class Faults implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "--soak has no consumers: omit --broker local, --concurrency, --batch-size, --on-failure"
-                            + " and --without-inbox");
+                            + ", --outage and --without-inbox");
         }
         return consumers;
     }

@@ -28,6 +28,7 @@ final class Script implements Downstream.Responder {
     private final long begun = System.nanoTime();
     private final Set<String> failedInOutage = ConcurrentHashMap.newKeySet();
     private final ServiceOutage service = new ServiceOutage(Duration.ofSeconds(2));
+    private final EndlessCalls endless = new EndlessCalls();
     private volatile boolean outage;
 
     /** One event at one consumer. */
@@ -55,6 +56,16 @@ final class Script implements Downstream.Responder {
     /** While it is down, all of shipping's calls fail, also those with probes. */
     ServiceOutage service() {
         return service;
+    }
+
+    EndlessCalls endless() {
+        return endless;
+    }
+
+    @Override
+    public void interruptedAfter(Duration time) {
+        log.add((System.nanoTime() - begun) / 1_000_000 + " ms a call was interrupted after " + time);
+        endless.interruptedAfter(time);
     }
 
     /** During an outage, shipping throws on all events that it would otherwise process, except probes. */
@@ -111,6 +122,10 @@ final class Script implements Downstream.Responder {
     }
 
     private String respondToHealthy(Call call) {
+        if (endless.hangs(call)) {
+            misbehaved.put(new Subject(call.consumer(), call.key()), Kind.HANG);
+            return EndlessCalls.HANG;
+        }
         if (call.consumer().equals(Consumers.SHIPPING) && !Probes.isProbe(call.account()) && outage) {
             failedInOutage.add(call.key());
             misbehaved.put(new Subject(call.consumer(), call.key()), Kind.THROW);

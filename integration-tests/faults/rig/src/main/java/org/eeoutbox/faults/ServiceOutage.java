@@ -21,7 +21,7 @@ final class ServiceOutage {
         FAILS,
         /** The first calls already get no answer. */
         HANGS,
-        /** Calls fail at once, for longer than their attempts last, and shipping has the circuit breaker. */
+        /** Calls fail at once, for longer than their attempts last, so shipping's circuit breaker has to open. */
         REFUSES;
 
         static Optional<Kind> named(String word) {

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.KafkaBroker;
@@ -81,6 +82,7 @@ final class StoreCluster {
                     .directory(directory.resolve("node-" + i))
                     .jvmArgument("-Xmx300m")
                     .quickStart()
+                    .systemProperty("outbox.defaults", Setting.DEFAULTS.max())
                     .library(DatabaseProduct.POSTGRESQL.driverJar())
                     .systemProperty("stores.count", Integer.toString(tenants.size()))
                     .systemProperty("kafka.bootstrap.servers", broker.bootstrapServers())

@@ -22,7 +22,7 @@ class CommandLineTest {
             --soak 1m --broker local | --soak has no consumers
             --without-inbox --broker jms | --without-inbox needs --broker kafka
             --outage slow           | --outage takes fails, hangs or refuses, not 'slow'
-            --outage hangs          | --outage needs --on-failure park
+            --outage hangs --on-failure retry | --outage needs --on-failure park
             --db oracle             | --db takes postgresql, mariadb or mysql, not 'oracle'
             --db                    | --db needs a value
             --db mysql --relay cdc  | --relay cdc needs PostgreSQL

@@ -36,21 +36,31 @@ public class Effects {
      * @return how the call has to end, unless this method throws
      */
     public String apply(String consumer, Posting.Line entry, EventMetadata event) {
-        String ending = ask(String.join(
-                " ",
-                consumer,
-                entry.account,
-                entry.key,
-                event.type(),
-                Boolean.toString("repaired".equals(entry.text))));
+        String request = String.join(
+                " ", consumer, entry.account, entry.key, event.type(), Boolean.toString("repaired".equals(entry.text)));
+        String ending = ask(request);
         insert(consumer, entry, ending);
         String rejection = "The downstream service has rejected " + entry.key;
         return switch (ending) {
             case "throw" -> throw new IllegalStateException(rejection);
             case "permanent" -> throw new PermanentFailureException(rejection);
             case "retry-after" -> throw new RetryAfterException(rejection, Duration.ofMillis(150));
+            case "hang" -> hang(request);
             default -> ending;
         };
+    }
+
+    /** Polls the downstream service while that answers "hang". An interrupt is swallowed, so only the outbox can fail the call. */
+    private String hang(String request) {
+        long begun = System.nanoTime();
+        try {
+            while (ask(request).equals("hang")) {
+                Thread.sleep(1_000);
+            }
+        } catch (InterruptedException e) {
+            return ask("interrupted " + Duration.ofNanos(System.nanoTime() - begun));
+        }
+        throw new IllegalStateException("The downstream service has ended a hanging call");
     }
 
     /** Inserts the row alone. */
