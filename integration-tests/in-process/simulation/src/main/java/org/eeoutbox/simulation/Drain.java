@@ -116,7 +116,8 @@ final class Drain {
 
     /** On a loaded machine a healthy call can exceed its timeout, again and again. */
     private boolean mayHaveTimedOut(Row row) {
-        return world.settings().hasTimeout() && row.errorKind().contains("Timeout");
+        return world.settings().timeoutWithin(world.history().elapsed()).isPresent()
+                && row.errorKind().contains("Timeout");
     }
 
     private Violation stuck(List<Row> rows, String reason) {

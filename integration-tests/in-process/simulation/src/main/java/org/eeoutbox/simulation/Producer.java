@@ -2,6 +2,7 @@ package org.eeoutbox.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,8 @@ final class Producer {
         }
         refundRate = settings.topology() == Settings.Topology.SAME ? dice.of(0.0, 0.0, 0.25) : 0.3;
         unorderedRate = dice.of(0.0, 0.0, 0.2);
-        boolean blockedByGap = settings.blocks() && settings.rules().rejectsLate();
+        boolean blockedByGap =
+                settings.blocks() && settings.rules(Duration.ZERO).rejectsLate();
         missingRate = settings.local() || blockedByGap ? 0 : dice.of(0.0, 0.2);
     }
 

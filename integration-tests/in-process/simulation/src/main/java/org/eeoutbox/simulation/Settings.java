@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.internal.config.Setting.DEFAULTS;
 
 import java.time.Duration;
 import java.util.EnumMap;
@@ -24,15 +25,21 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
     static final String CHANNEL = "orders";
     static final int SHARDS = 2;
 
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
     private static final int PARK_SLOWER_THAN_MILLIS = 100;
     private static final String CONSUMER = "outbox.consumer." + CHANNEL + ".";
     private static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
 
     /** What all applications on the tables agree on. */
     static final Map<String, String> COMMON = Map.of(
-            "outbox.schema", "create",
-            "outbox.shards", Integer.toString(SHARDS),
-            "outbox.retention", "P1D");
+            "outbox.defaults",
+            DEFAULTS.max(),
+            "outbox.schema",
+            "create",
+            "outbox.shards",
+            Integer.toString(SHARDS),
+            "outbox.retention",
+            "P1D");
 
     /** The settings that are simply the value of a key. */
     private static final Map<Setting, String> KEYS = Map.of(
@@ -104,8 +111,25 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
         return Setting.TENANTS.is(chosen, "yes");
     }
 
+    /** Whether calls have a timeout that is short enough for a run to wait for it. */
     boolean hasTimeout() {
         return !Setting.TIMEOUT.is(chosen, "");
+    }
+
+    /** Programs on the first set of defaults retry, and have no timeout. */
+    private boolean turnsTimeoutOff() {
+        return onFailure() == OnFailure.RETRY && !hasTimeout();
+    }
+
+    /** The timeout that can have ended a call. The default one excuses nothing in a run that has been shorter. */
+    Optional<Duration> timeoutWithin(Duration elapsed) {
+        if (hasTimeout()) {
+            return Optional.of(
+                    Duration.ofMillis(Long.parseLong(value(Setting.TIMEOUT).replace("ms", ""))));
+        }
+        return turnsTimeoutOff() || elapsed.compareTo(DEFAULT_TIMEOUT) < 0
+                ? Optional.empty()
+                : Optional.of(DEFAULT_TIMEOUT);
     }
 
     Duration slowAfter() {
@@ -142,7 +166,8 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Consumer.class)));
     }
 
-    Rules rules() {
+    /** What the oracle expects of a run that has lasted for {@code elapsed}. */
+    Rules rules(Duration elapsed) {
         Exhausted exhausted =
                 switch (onFailure()) {
                     case PARK -> Exhausted.PARKED;
@@ -165,15 +190,12 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
                     .filter(limit -> !limit.isEmpty())
                     .forEach(limit -> attempts.putIfAbsent(consumer, Integer.valueOf(limit)));
         }
-        Optional<Duration> timeout = Optional.of(value(Setting.TIMEOUT).replace("ms", ""))
-                .filter(millis -> !millis.isEmpty())
-                .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
         return new Rules(
                 local(),
                 exhausted,
                 constant(Order.class, value(Setting.ORDER)),
                 unknown,
-                timeout,
+                timeoutWithin(elapsed),
                 attempts,
                 divertsAfter(),
                 isolation.breaker());
@@ -192,7 +214,10 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
         if (deployed.contains(Consumer.BILLING)) {
             keys.put("outbox.consumer." + CHANNEL + "@billing.attempts.max", value(Setting.BILLING_ATTEMPTS));
         }
-        keys.put(CONSUMER + "circuit-breaker", isolation.breaker() ? "true" : "");
+        keys.put(CONSUMER + "circuit-breaker", onFailure() == OnFailure.PARK && !isolation.breaker() ? "false" : "");
+        if (turnsTimeoutOff()) {
+            keys.put(CONSUMER + "timeout", "off");
+        }
         keys.put(CONSUMER + "park-slower-than", isolation.parksSlow() ? PARK_SLOWER_THAN_MILLIS + "ms" : "");
         keys.values().removeIf(String::isEmpty);
         keys.put(CONSUMER + "permanent-failures", Calls.Invalid.class.getName());
@@ -206,11 +231,14 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
             keys.put("outbox.inbox." + consumer + ".order", value(Setting.ORDER));
         }
         boolean nacks = onFailure() == OnFailure.DEAD_LETTER || onFailure() == OnFailure.STOP;
-        keys.put(CONSUMER + "on-failure", nacks ? "nack" : value(Setting.ON_FAILURE));
+        if (onFailure() != OnFailure.PARK) {
+            keys.put(CONSUMER + "on-failure", nacks ? "nack" : value(Setting.ON_FAILURE));
+        }
         if (local()) {
             keys.put("outbox.channels", CHANNEL);
         } else {
             keys.put(INCOMING + "connector", "smallrye-kafka");
+            keys.put(INCOMING + "group.id", "shop");
             if (nacks) {
                 keys.put(INCOMING + "failure-strategy", onFailure() == OnFailure.STOP ? "fail" : "dead-letter-queue");
             }

@@ -30,6 +30,6 @@ record World(
     }
 
     Oracle oracle() {
-        return new Oracle(settings.rules(), history, tables.effects());
+        return new Oracle(settings.rules(history.elapsed()), history, tables.effects());
     }
 }

@@ -3,6 +3,7 @@ package org.eeoutbox.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.eeoutbox.internal.config.Setting.DEFAULTS;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -146,11 +147,18 @@ class RoundTripsIT {
         application = new Application(
                 database,
                 Map.of(
-                        "outbox.schema", "create",
-                        "outbox.shards", Integer.toString(Settings.SHARDS),
-                        "outbox.attempts.min-delay", "1h",
-                        "outbox.attempts.max-delay", "1h",
-                        "outbox.consumer.orders.on-failure", onFailure),
+                        "outbox.defaults",
+                        DEFAULTS.max(),
+                        "outbox.schema",
+                        "create",
+                        "outbox.shards",
+                        Integer.toString(Settings.SHARDS),
+                        "outbox.attempts.min-delay",
+                        "1h",
+                        "outbox.attempts.max-delay",
+                        "1h",
+                        "outbox.consumer.orders.on-failure",
+                        onFailure),
                 List.of(Placed.class, Shop.class));
         node = new SimulatedHost(
                         application, database.source(), this::newThread, UnaryOperator.identity(), 1, System::nanoTime)

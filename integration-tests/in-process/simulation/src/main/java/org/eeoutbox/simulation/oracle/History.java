@@ -1,5 +1,6 @@
 package org.eeoutbox.simulation.oracle;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -8,7 +9,13 @@ import java.util.function.Predicate;
 public final class History {
 
     private final List<Step> steps = new ArrayList<>();
+    private final long begun = System.nanoTime();
     private long clock;
+
+    /** The real time since the run began. */
+    public Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
 
     /** A step that has to be described, and then begun. */
     public Step step(Step.Kind kind) {
