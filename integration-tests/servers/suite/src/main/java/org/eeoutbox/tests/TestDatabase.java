@@ -46,4 +46,10 @@ public final class TestDatabase {
     public static String uuidText(String column) {
         return id().equals("mysql") ? "BIN_TO_UUID(" + column + ")" : column;
     }
+
+    /** A query for an aggregate's events and parked copies that still await a call. An event is published as soon as it is parked. */
+    public static String undelivered(String aggregate) {
+        String ours = " WHERE aggregateid = '" + aggregate + "'";
+        return "SELECT type FROM outbox_event" + ours + " UNION ALL SELECT type FROM outbox_waiting" + ours;
+    }
 }

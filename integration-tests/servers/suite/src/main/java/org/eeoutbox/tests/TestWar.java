@@ -4,6 +4,7 @@ import java.io.File;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.Classpath;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -16,6 +17,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 public final class TestWar {
 
     private static final String LIBRARIES = "outbox.tests.war-libraries";
+    private static final String DEFAULTS = "outbox.defaults";
     private static final String KAFKA = "outbox.tests.kafka";
 
     private static final String RESOURCES = """
@@ -47,11 +49,29 @@ public final class TestWar {
      */
     public TestWar(String name) {
         archive = ShrinkWrap.create(WebArchive.class, name).addClass(TestDatabase.class);
+        config.put(DEFAULTS, Setting.DEFAULTS.max());
         dataSource(Server.current().dataSource());
         for (String type :
                 new String[] {"org.assertj.core.api.Assertions", "org.awaitility.Awaitility", "org.hamcrest.Matcher"}) {
             archive.addAsLibrary(Classpath.jar(type).toFile());
         }
+    }
+
+    /** Leaves out {@code outbox.defaults}, which otherwise selects the newest set. */
+    public TestWar withoutDefaultsKey() {
+        config.remove(DEFAULTS);
+        return this;
+    }
+
+    /**
+     * For channels on which a test quarantines many events, one after the other. The circuit breaker would delay each last attempt
+     * by 15 seconds.
+     */
+    public TestWar withoutCircuitBreaker(String... channels) {
+        for (String channel : channels) {
+            config("outbox.consumer." + channel + ".circuit-breaker", "false");
+        }
+        return this;
     }
 
     /** Binds {@code java:comp/env/jdbc/outbox-test} to the data source with this JNDI name. */

@@ -52,6 +52,7 @@ class DottedChannelsIT {
                 .config("mp.messaging.outgoing.shop.refunds.topic", "dotted-refunds")
                 .config("mp.messaging.outgoing.shop.refunds.security-protocol", "SSL")
                 .config("mp.messaging.incoming.shop.refunds-loopback.connector", "outbox-kafka")
+                .config("mp.messaging.incoming.shop.refunds-loopback.group.id", "dotted-refunds")
                 .build()
                 .addAsLibraries(
                         Classpath.jar("org.eeoutbox.kafka.OutboxKafkaConnector").toFile(),

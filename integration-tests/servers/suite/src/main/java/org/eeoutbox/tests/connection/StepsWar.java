@@ -31,6 +31,7 @@ final class StepsWar {
                 .outbox()
                 .classes(Steps.class, Work.class, ConnectionContract.class)
                 .unit(dataSource)
+                .withoutCircuitBreaker(Steps.SINGLE, Steps.BATCHED)
                 .config("outbox.schema", "create");
         List<String> channels = List.of(
                 Steps.SINGLE,

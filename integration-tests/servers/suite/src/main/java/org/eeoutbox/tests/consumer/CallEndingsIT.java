@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.tests.Server;
+import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.TestWar;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -137,6 +138,9 @@ class CallEndingsIT {
     private void deliver(Object event) throws SQLException {
         publish(event);
         awaitRows("SELECT type FROM outbox_published");
+        await().pollInSameThread()
+                .atMost(Duration.ofSeconds(90))
+                .until(() -> column(TestDatabase.undelivered(id)).isEmpty());
     }
 
     private void publish(Object event) throws SQLException {

@@ -9,6 +9,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.AggregateId;
@@ -55,7 +56,13 @@ public final class Endings {
         }
 
         void writeAndNackOnce(Message<Asked> message, String consumer) {
-            writeAndFailOnce(message.getPayload(), consumer, () -> message.nack(new IllegalStateException("not yet")));
+            AtomicBoolean fails = new AtomicBoolean();
+            writeAndFailOnce(message.getPayload(), consumer, () -> fails.set(true));
+            if (fails.get()) {
+                message.nack(new IllegalStateException("not yet"));
+            } else {
+                message.ack();
+            }
         }
     }
 

@@ -52,7 +52,7 @@ class ForeignRecordsIT {
                 .config(INCOMING + "products-server.key.deserializer", ByteArrayDeserializer.class.getName());
         for (String channel : List.of("products-own", "products-server")) {
             war.config(INCOMING + channel + ".bootstrap.servers", "${kafka.bootstrap.servers}")
-                    .config("outbox.consumer." + channel + ".on-failure", "park");
+                    .config(INCOMING + channel + ".group.id", channel);
         }
         return war.build()
                 .addAsLibraries(

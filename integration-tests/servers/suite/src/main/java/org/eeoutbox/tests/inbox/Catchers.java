@@ -15,8 +15,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -120,7 +122,7 @@ public class Catchers {
 
         private static final String DUPLICATE = "INSERT INTO caught_lock VALUES ('a', 0)";
 
-        private final Map<String, CyclicBarrier> rivals = new ConcurrentHashMap<>();
+        private final Map<String, Queue<CyclicBarrier>> rivals = new ConcurrentHashMap<>();
 
         @Resource(lookup = "java:comp/env/jdbc/outbox-test")
         DataSource dataSource;
@@ -134,9 +136,15 @@ public class Catchers {
         @Inject
         Event<Late> late;
 
-        /** The task's first call passes the barrier when it has locked row a, and then asks for row b. */
+        /** Adds a rival for one more of the task's calls. That call passes the barrier when it has locked row a, and then asks for row b. */
         public CyclicBarrier rivalOf(String id) {
-            return rivals.computeIfAbsent(id, any -> new CyclicBarrier(2));
+            CyclicBarrier rival = new CyclicBarrier(2);
+            rivalsOf(id).add(rival);
+            return rival;
+        }
+
+        private Queue<CyclicBarrier> rivalsOf(String id) {
+            return rivals.computeIfAbsent(id, any -> new ConcurrentLinkedQueue<>());
         }
 
         public void run(Task task) throws Exception {
@@ -188,7 +196,7 @@ public class Catchers {
         }
 
         private void deadlock(Statement sql, Task task) throws Exception {
-            CyclicBarrier rival = rivals.remove(task.id());
+            CyclicBarrier rival = rivalsOf(task.id()).poll();
             if (rival != null) {
                 sql.execute("UPDATE caught_lock SET n = n + 1 WHERE id = 'a'");
                 rival.await(60, TimeUnit.SECONDS);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** An event of {@link Catchers} is published only with its effect. One failed attempt quarantines it. */
+/** An event of {@link Catchers} has its effect or is parked. One failed attempt quarantines the copy. */
 interface CaughtErrorContract extends InboxFixture {
 
     List<String> CONSUMERS = List.of("idempotent", "transactional", "both", "ejb");
@@ -85,6 +85,7 @@ interface CaughtErrorContract extends InboxFixture {
                 deliver(Catchers.ACCEPTING, "transactional", Trouble.DUPLICATE),
                 deliver(Catchers.CHANNEL, "accepted", Trouble.DUPLICATE))) {
             assertThat(events("outbox_published", id)).isEqualTo(1);
+            assertThat(events("outbox_quarantine", id)).as(error(id)).isZero();
             assertThat(effects(id)).isEqualTo(TestDatabase.isPostgreSql() ? 0 : 1);
         }
     }
@@ -165,8 +166,10 @@ interface CaughtErrorContract extends InboxFixture {
             assertProcessed(deliver(Catchers.CHANNEL, consumer, Trouble.NONE));
             String id = unique();
             CyclicBarrier rival = work().rivalOf(id);
+            CyclicBarrier rivalOfCopy = work().rivalOf(id);
             append(Catchers.CHANNEL, consumer, id, List.of(new Task(id, Trouble.DEADLOCK)));
             winDeadlock(rival);
+            winDeadlock(rivalOfCopy);
             awaitEnd(id, 1);
 
             assertThat(effects(id + " after")).as(consumer).isZero();
@@ -221,6 +224,7 @@ interface CaughtErrorContract extends InboxFixture {
 
     private void assertProcessed(String id) throws SQLException {
         assertThat(events("outbox_published", id)).as(error(id)).isEqualTo(1);
+        assertThat(events("outbox_quarantine", id)).as(error(id)).isZero();
         assertThat(effects(id)).isEqualTo(1);
     }
 
@@ -258,7 +262,7 @@ interface CaughtErrorContract extends InboxFixture {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(25))
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> events("outbox_published", aggregate) + events("outbox_quarantine", aggregate) == events);
+                .until(() -> isSettled(aggregate, events));
     }
 
     private int events(String table, String aggregate) throws SQLException {

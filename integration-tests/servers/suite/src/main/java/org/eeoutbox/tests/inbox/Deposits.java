@@ -74,10 +74,11 @@ final class Deposits {
         int ofFirstAccount = succeeds ? PER_ACCOUNT : FAILING - 1;
         try {
             awaitRest();
+            // Parked copies are numbered on their own channel, where the failing event is the first.
             assertThat(column(
                             "SELECT CONCAT(aggregateid, ' ', sequence, ' ', attempts) FROM outbox_quarantine" + ours()))
                     .as("account, sequence and attempts in quarantine after %s", ending)
-                    .isEqualTo(succeeds ? List.of() : List.of(prefix + "0 " + FAILING + " 1"));
+                    .isEqualTo(succeeds ? List.of() : List.of(prefix + "0 1 1"));
             assertThat(column("SELECT attempts FROM outbox_waiting" + ours()))
                     .as("attempts of the successors after %s", ending)
                     .hasSize(succeeds ? 0 : PER_ACCOUNT - FAILING)

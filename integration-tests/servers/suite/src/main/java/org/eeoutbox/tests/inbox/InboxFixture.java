@@ -12,6 +12,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.tests.TestDatabase;
 
 /** The beans and tables of the application that the inbox's contracts share, so that it is deployed once. */
 interface InboxFixture {
@@ -62,5 +63,13 @@ interface InboxFixture {
 
     default String unique() {
         return UUID.randomUUID().toString();
+    }
+
+    /** Whether an aggregate's events are published, and their parked copies are processed or quarantined. */
+    default boolean isSettled(String aggregate, int events) throws SQLException {
+        return count("SELECT COUNT(*) FROM outbox_published WHERE channel NOT LIKE '%@%' AND aggregateid = '"
+                                + aggregate + "'")
+                        == events
+                && count("SELECT COUNT(*) FROM (" + TestDatabase.undelivered(aggregate) + ") pending") == 0;
     }
 }

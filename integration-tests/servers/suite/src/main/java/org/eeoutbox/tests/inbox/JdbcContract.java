@@ -95,11 +95,9 @@ interface JdbcContract extends InboxFixture {
                 .build());
     }
 
-    private void awaitPublished(String aggregate, int events) {
-        await().pollInSameThread()
-                .atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(
-                                count("SELECT COUNT(*) FROM outbox_published WHERE aggregateid = '" + aggregate + "'"))
-                        .isEqualTo(events));
+    private void awaitPublished(String aggregate, int events) throws SQLException {
+        await().pollInSameThread().atMost(Duration.ofSeconds(60)).until(() -> isSettled(aggregate, events));
+        assertThat(count("SELECT COUNT(*) FROM outbox_quarantine WHERE aggregateid = '" + aggregate + "'"))
+                .isZero();
     }
 }

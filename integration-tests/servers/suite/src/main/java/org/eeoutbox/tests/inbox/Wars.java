@@ -25,6 +25,7 @@ final class Wars {
                 .config("outbox.inbox.strict.order", "reject")
                 .config("outbox.inbox.careful.order", "reject")
                 .config("outbox.attempts.max", "1")
+                .withoutCircuitBreaker(Bookkeeping.CHANNEL)
                 .config("outbox.consumer.deposits.batch-size", Integer.toString(Deposits.BATCH_SIZE))
                 // Batches are smaller if calls are slow in relation to this.
                 .config("outbox.consumer.deposits.slow-after", "1h")
@@ -78,7 +79,8 @@ final class Wars {
     }
 
     private static TestWar withCatchers(TestWar war) {
-        return war.config("outbox.consumer.catching-accepted.aborted-transaction", "accept")
+        return war.withoutCircuitBreaker(Catchers.CHANNEL)
+                .config("outbox.consumer.catching-accepted.aborted-transaction", "accept")
                 .config("outbox.inbox.catching-accepted.aborted-transaction", "accept")
                 .config("outbox.consumer.catching-batches.aborted-transaction", "accept")
                 .config("outbox.consumer.catching-batches.batch-size", "5")

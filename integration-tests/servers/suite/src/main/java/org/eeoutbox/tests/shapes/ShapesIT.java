@@ -75,6 +75,8 @@ class ShapesIT {
                         "shapes",
                         String.join(",", shapes.stream().map(Shape::name).toList()))
                 .config("outbox.schema", "create")
+                // With parking, only the consumer that has failed would get the event again.
+                .config("outbox.consumer.shapes.on-failure", "retry")
                 .config("outbox.attempts.max", "2")
                 .config("outbox.attempts.min-delay", "10ms")
                 .build();

@@ -104,11 +104,8 @@ class DeploymentErrorsIT {
                         .classes(Faults.class));
         add("consumers", capture(unit("sound", MAPPING)).classes(FaultyConsumers.class));
         add("sensitive", capture(unit("sound", MAPPING)).classes(Secret.class));
-        add(
-                "strict",
-                capture(unit("sound", MAPPING))
-                        .config("outbox.payload.strict", "true")
-                        .classes(Fluent.class));
+        add("strict", capture(unit("sound", MAPPING)).classes(Fluent.class));
+
         add("value", capture(unit("sound", MAPPING)).config("outbox.shards", "many"));
         add("tables", capture(unit("tables", MAPPING)));
         add("index", capture(unit("no_index", MAPPING)));

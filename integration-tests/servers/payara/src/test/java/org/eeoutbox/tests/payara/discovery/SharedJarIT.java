@@ -30,7 +30,8 @@ class SharedJarIT {
     @Test
     void deploysWithTheSettingsOfItsOwnClassOnly() throws Exception {
         Path folder = Lab.temporaryFiles();
-        WebArchive service = war().classes(SharingService.class)
+        WebArchive service = war().withoutDefaultsKey()
+                .classes(SharingService.class)
                 .library(ShrinkWrap.create(JavaArchive.class, "events.jar").addClass(SharedEvents.class))
                 .build()
                 .addAsResource(new ByteArrayAsset(PASTED.getBytes(UTF_8)), "META-INF/microprofile-config.properties");

@@ -26,8 +26,12 @@ class ParkingRemovedIT {
     @Test
     void theCopiesAreLoggedAndKeepTheirGauge() throws SQLException {
         String source = Server.current().dataSource();
-        WebArchive war =
-                new TestWar().outbox().classes(TwoConsumers.class).unit(source).build();
+        WebArchive war = new TestWar()
+                .outbox()
+                .classes(TwoConsumers.class)
+                .unit(source)
+                .config("outbox.consumer.on-failure", "retry")
+                .build();
         try (Postgres postgres = Postgres.builder().fsync(false).start()) {
             quarantineSevenCopies(postgres);
             try (Deployments server = Deployments.start(Map.of("shop", war), JdbcResource.of(source, postgres))) {
