@@ -52,6 +52,7 @@ public final class MariaDbServer extends InnoDbServer {
                 .setDataDir(new File(data, "data"))
                 .setTmpDir(new File(data, "tmp").getPath())
                 .addArg("--user=root")
+                .addArg("--bind-address=127.0.0.1")
                 .addArg("--skip-ssl")
                 .addArg("--default-time-zone=-08:00")
                 .addArg("--innodb-flush-log-at-trx-commit=0")

@@ -127,7 +127,7 @@ public final class Demo implements Callable<Integer> {
         if (orders == null && (rate != null || kill)) {
             throw bad((kill ? "--kill" : "--rate") + " needs --orders N");
         }
-        try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getByName("0.0.0.0"))) {
+        try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             free.setReuseAddress(true);
         } catch (IOException e) {
             throw bad("port " + port + " is in use; choose another with --port");

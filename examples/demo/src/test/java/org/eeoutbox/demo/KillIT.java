@@ -3,6 +3,7 @@ package org.eeoutbox.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.eeoutbox.lab.Loopback;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.brokers.BrokerKind;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class KillIT {
             servers.start(BrokerKind.KAFKA);
             Verdict verdict =
                     new Round(servers, new Round.Load("customer-", 3_000, 0, KILLS), Progress.toStandardError()).run();
+            assertThat(Loopback.exposedPorts()).isEmpty();
             assertThat(verdict.good()).as(verdict.line()).isTrue();
             assertThat(verdict.placed()).isEqualTo(3_000);
             assertThat(verdict.effects()).isEqualTo(3_000);

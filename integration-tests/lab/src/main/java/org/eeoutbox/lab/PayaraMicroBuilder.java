@@ -16,7 +16,7 @@ public final class PayaraMicroBuilder {
     private final List<String> deployments = new ArrayList<>();
     private final List<String> libraries = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
-    private final StringBuilder resources = new StringBuilder();
+    private final StringBuilder resources = new StringBuilder(Loopback.PAYARA_COMMAND);
     private Path directory;
     private int port;
     private Path jar = PayaraMicroJar.path();
@@ -174,6 +174,7 @@ public final class PayaraMicroBuilder {
         List<String> all = new ArrayList<>(PayaraMicroJar.moduleArguments(jar));
         all.add("-Djava.io.tmpdir=" + mkdir(home.resolve("tmp")));
         all.add("-Djava.awt.headless=true");
+        all.add(Loopback.H2_OPTION);
         all.addAll(jvmArguments);
         return all;
     }
@@ -185,9 +186,7 @@ public final class PayaraMicroBuilder {
         if (!libraries.isEmpty()) {
             all.addAll(List.of("--addlibs", String.join(":", libraries)));
         }
-        if (!resources.isEmpty()) {
-            all.addAll(List.of("--prebootcommandfile", writeCommands(home).toString()));
-        }
+        all.addAll(List.of("--prebootcommandfile", writeCommands(home).toString()));
         all.addAll(deployments);
         return all;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -179,7 +180,7 @@ class FollowerIT extends FollowedServer {
     @Test
     @Tag("slow")
     void aServerThatNeverAnswersIsGivenUp() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0)) {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             String url = server.jdbcUrl().replaceFirst("//", "//127.0.0.1:" + silent.getLocalPort() + ",");
             follow(beans, "outbox.cdc.url", url);
             await().atMost(PATIENCE).until(beans::isLive);

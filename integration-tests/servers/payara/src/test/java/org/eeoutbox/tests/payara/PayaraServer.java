@@ -3,6 +3,7 @@ package org.eeoutbox.tests.payara;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Loopback;
 import org.eeoutbox.lab.MariaDb;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicroJar;
@@ -65,7 +67,7 @@ public final class PayaraServer implements Server {
                 "microJar",
                 PayaraMicroJar.path().toString(),
                 "cmdOptions",
-                lab.jvmOptions(),
+                lab.jvmOptions() + " " + Loopback.H2_OPTION + " -Djdk.net.hosts.file=" + writeHosts(),
                 "extraMicroOptions",
                 String.join(
                         " ",
@@ -77,6 +79,16 @@ public final class PayaraServer implements Server {
                         "--prebootcommandfile " + writeResources(lab.databaseServer(), lab.mariaDb())));
     }
 
+    /** The adapter connects to the host name that the server logs, which therefore has to be the loopback interface's. */
+    private static Path writeHosts() {
+        try {
+            String hosts = "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n";
+            return Files.writeString(Lab.temporaryFiles().resolve("hosts"), hosts);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write the server's hosts file", e);
+        }
+    }
+
     private static String drivers() {
         return Arrays.stream(DatabaseProduct.values())
                 .map(product -> product.driverJar().toString())
@@ -84,7 +96,8 @@ public final class PayaraServer implements Server {
     }
 
     private Path writeResources(DatabaseServer database, MariaDb mariaDb) {
-        String commands = pool(database, dataSource(), 32)
+        String commands = Loopback.PAYARA_COMMAND
+                + pool(database, dataSource(), 32)
                 + pool(database, singleConnection(), 1)
                 + pool(xa(), database.product().xaDataSourceClass(), "XADataSource", 16, login(database))
                 + pool(mariaDb, mariaDb(), 32);
