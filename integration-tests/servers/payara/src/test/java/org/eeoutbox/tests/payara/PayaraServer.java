@@ -3,7 +3,6 @@ package org.eeoutbox.tests.payara;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -67,7 +66,7 @@ public final class PayaraServer implements Server {
                 "microJar",
                 PayaraMicroJar.path().toString(),
                 "cmdOptions",
-                lab.jvmOptions() + " " + Loopback.H2_OPTION + " -Djdk.net.hosts.file=" + writeHosts(),
+                lab.jvmOptions() + " " + Loopback.H2_OPTION,
                 "extraMicroOptions",
                 String.join(
                         " ",
@@ -77,16 +76,6 @@ public final class PayaraServer implements Server {
                         "--logToFile " + LOG,
                         "--addlibs " + drivers(),
                         "--prebootcommandfile " + writeResources(lab.databaseServer(), lab.mariaDb())));
-    }
-
-    /** The adapter connects to the host name that the server logs, which therefore has to be the loopback interface's. */
-    private static Path writeHosts() {
-        try {
-            String hosts = "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n";
-            return Files.writeString(Lab.temporaryFiles().resolve("hosts"), hosts);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot write the server's hosts file", e);
-        }
     }
 
     private static String drivers() {
