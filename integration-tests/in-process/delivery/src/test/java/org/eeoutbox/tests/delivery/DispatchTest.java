@@ -95,7 +95,7 @@ public class DispatchTest {
             public void later(Message<Job> job) {
                 Thread caller = Thread.currentThread();
                 new Thread(() -> {
-                            await().until(() -> caller.getState() == Thread.State.WAITING || !caller.isAlive());
+                            await().until(() -> caller.getState() == Thread.State.TIMED_WAITING || !caller.isAlive());
                             job.nack(new IOException("The work has failed."));
                         })
                         .start();
