@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.War;
@@ -28,6 +29,8 @@ final class Application {
     private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
             + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')"
             + " + (SELECT count(*) FROM outbox_quarantine WHERE channel LIKE '%1$s@%%')";
+
+    static final String NEWEST_DEFAULTS = "outbox.defaults=" + Setting.DEFAULTS.max();
 
     static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -88,7 +91,7 @@ final class Application {
                         "META-INF/microprofile-config.properties",
                         Stream.of(Channel.values())
                                 .map(channel -> channel.settings(batches))
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining("", NEWEST_DEFAULTS + "\n", "")));
         try (Stream<Path> files = Files.list(Path.of("target/test-classes", PACKAGE.replace('.', '/')))) {
             for (String file : files.map(each -> each.getFileName().toString()).toList()) {
                 if (!file.contains("$")) {
@@ -131,10 +134,9 @@ final class Application {
     }
 
     void awaitDrained(String channel) {
-        String query =
-                "SELECT id FROM outbox_event WHERE channel = '%1$s' UNION ALL SELECT id FROM outbox_waiting WHERE channel = '%1$s'"
-                                .formatted(channel)
-                        + (behindBroker && !channel.contains("@") ? UNPROCESSED.formatted(channel) : "");
+        String withCopies = " WHERE channel = '%1$s' OR channel LIKE '%1$s@%%'".formatted(channel);
+        String query = "SELECT id FROM outbox_event" + withCopies + " UNION ALL SELECT id FROM outbox_waiting"
+                + withCopies + (behindBroker && !channel.contains("@") ? UNPROCESSED.formatted(channel) : "");
         if (!database.rows(query).isEmpty()) {
             await(channel + " of " + name + " drains")
                     .atMost(Duration.ofSeconds(Math.max(
@@ -144,9 +146,9 @@ final class Application {
         }
     }
 
-    /** The condition for a channel's quarantined events. Behind a broker, those are the consumer's parked copies. */
+    /** The condition for a channel's quarantined events, which are the consumer's parked copies. */
     String quarantinedOf(Channel channel) {
-        return "channel LIKE '" + channel.id() + (behindBroker ? "@%'" : "'");
+        return "channel LIKE '" + channel.id() + "@%'";
     }
 
     List<String> mails(Channel channel) {

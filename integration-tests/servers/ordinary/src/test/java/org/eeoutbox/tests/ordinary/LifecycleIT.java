@@ -113,6 +113,7 @@ class LifecycleIT {
     private War war(String name, String dataSource) throws IOException {
         return War.create(directory.resolve(name))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
+                .withResource("META-INF/microprofile-config.properties", Application.NEWEST_DEFAULTS)
                 .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""));
     }
 

@@ -24,15 +24,14 @@ abstract class ShopFailures extends ShopEffects {
         application.awaitDrained(Channel.DUPLICATES);
         Database database = application.database;
         int effects = database.isPostgres() ? 9 : 10;
-        // Parked copies are numbered on their own channel.
-        int sequence = application.behindBroker ? 1 : 10;
         assertThat(database.rows("SELECT event FROM redemption ORDER BY 1")).containsExactly(numbers(effects));
         assertThat(database.rows("SELECT sequence FROM outbox_published WHERE channel = 'duplicates' ORDER BY 1"))
-                .containsExactly(numbers(application.behindBroker ? 10 : effects));
+                .containsExactly(numbers(10));
+        // Parked copies are numbered on their own channel.
         assertThat(database.rows("SELECT sequence, attempts, error FROM outbox_quarantine WHERE "
                         + application.quarantinedOf(Channel.DUPLICATES)))
                 .hasSize(10 - effects)
-                .allSatisfy(row -> assertThat(row).startsWith(sequence + " 1 ").contains("ON CONFLICT DO NOTHING"));
+                .allSatisfy(row -> assertThat(row).startsWith("1 1 ").contains("ON CONFLICT DO NOTHING"));
     }
 
     @Test
@@ -41,8 +40,8 @@ abstract class ShopFailures extends ShopEffects {
                 Channel.CONFLICTS,
                 "SELECT attempts FROM outbox_quarantine WHERE " + singly.quarantinedOf(Channel.CONFLICTS),
                 "1");
-        // Behind a broker, the first call parks the event, and the copy has the one attempt.
-        assertMails(Channel.CONFLICTS, singly.behindBroker ? new String[] {"1", "1"} : new String[] {"1"});
+        // The first call parks the event, and the copy has the one attempt.
+        assertMails(Channel.CONFLICTS, "1", "1");
     }
 
     @Test

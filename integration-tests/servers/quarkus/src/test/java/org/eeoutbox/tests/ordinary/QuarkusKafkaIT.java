@@ -20,9 +20,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuarkusKafkaIT extends ShopFailures {
 
-    /** Without parking, a failure would stop its channel. */
-    private static final List<Channel> PARKING = List.of(Channel.DUPLICATES, Channel.CONFLICTS);
-
     private QuarkusShop shop;
 
     @Override
@@ -36,7 +33,7 @@ class QuarkusKafkaIT extends ShopFailures {
                 singly.database,
                 Stream.concat(
                         channels.stream().map(name -> "mp.messaging.outgoing." + name + ".connector=outbox-kafka"),
-                        PARKING.stream().map(channel -> "outbox.consumer." + channel.id() + ".on-failure=park")));
+                        channels.stream().map(name -> "mp.messaging.incoming." + name + "-loopback.group.id=" + name)));
         channels.forEach(name -> shop.kafka.createTopic(name, 2));
         return shop.create();
     }

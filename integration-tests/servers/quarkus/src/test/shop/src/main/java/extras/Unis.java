@@ -7,6 +7,7 @@ import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -62,6 +63,7 @@ public final class Unis {
 
     public static class WithTransaction extends Worker {
         @Incoming("unis")
+        @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
         @Transactional
         Uni<Void> on(Message<Job> message) {
             return work("transaction", message);
@@ -96,6 +98,7 @@ public final class Unis {
 
     public static class Mandatory extends Worker {
         @Incoming("unis")
+        @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
         @Transactional(Transactional.TxType.MANDATORY)
         Uni<Void> on(Message<Job> message) {
             return work("mandatory", message);
