@@ -9,6 +9,10 @@ public class Unserialisable {
     @AggregateId
     final String orderId = "1";
 
+    public String getOrderId() {
+        return orderId;
+    }
+
     public String getSecret() {
         throw new IllegalStateException("s3cret-marker");
     }
