@@ -78,6 +78,8 @@ class SharedJarIT {
                 .config("mp.messaging.outgoing.dues.connector", "outbox-kafka")
                 .config("%test.mp.messaging.outgoing.dues.topic", "${PREFIX}.dues")
                 .config("mp.messaging.incoming.dues-loopback.group.id", "shop-${SUFFIX}");
+        TestWar jar =
+                withSharedJar(SharingService.class).config("mp.messaging.outgoing.cards.connector", "outbox-kafka");
         TestWar sound = withSharedJar(FallbackService.class)
                 .config("outbox.never-fired", SharedEvents.class.getName())
                 .config("outbox.source", "/${SHOP}${OPTIONAL:}")
@@ -90,16 +92,21 @@ class SharedJarIT {
                         .environment("SHOP", "shop")
                         .deploy(export(sound.build(), folder.resolve("sound.war")), "/")
                         .deploy(export(variables.build(), folder.resolve("variables.war")), "/")
-                        .deploy(export(withSharedJar(SharingService.class).build(), folder.resolve("jar.war")), "/")
+                        .deploy(export(jar.build(), folder.resolve("jar.war")), "/")
                         .start()) {
             awaitLog(server, ") ready in ");
             System.out.println(Files.readString(server.log()));
             awaitLog(server, "Received Declined[id=1, notice=2]");
 
             assertThat(Files.readString(server.log()))
-                    .contains("refers to ${STAGE}", "refers to ${PREFIX}", "refers to ${SUFFIX}")
-                    .contains("The channel 'parcels' has no connector", "no encryption is configured")
-                    .contains("Call a @Transactional method of another bean", "Deployed 1 archive")
+                    .contains(
+                            "CDI definition failure",
+                            "refers to ${STAGE}",
+                            "refers to ${PREFIX}",
+                            "refers to ${SUFFIX}")
+                    .containsPattern("CDI deployment failure:Firing .*Charged .* no encryption is configured")
+                    .contains("The channel 'parcels' has no connector")
+                    .contains("Call a @Transactional method of another bean")
                     .doesNotContain("OUTBOX-115", "OUTBOX-343");
         }
     }
