@@ -2,6 +2,7 @@ package org.eeoutbox.relay.consumer;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
 
@@ -38,5 +39,12 @@ public record Call(
     /** Returns an event's id, or "without id", for log and error messages. */
     public static String idOf(Envelope event) {
         return event.metadata().attribute("id").orElse("without id");
+    }
+
+    /** Whether a thread's stack shows that its consumer has returned, and that only the manual ack is missing. */
+    public static boolean awaitsAck(StackTraceElement[] frames) {
+        return Stream.of(frames)
+                .anyMatch(frame -> frame.getClassName().equals(DeliveredMessage.class.getName())
+                        && frame.getMethodName().equals("awaitAckOrNack"));
     }
 }

@@ -42,7 +42,7 @@ public enum ConsumerLog implements LogMessage {
     NEVER_ACKED(
             343,
             Level.WARNING,
-            "The consumer %s has returned, but has neither acked nor nacked its Message in time. Call ack() on every path, or add @Acknowledgment(POST_PROCESSING) to have the outbox ack."),
+            "The consumer %s has returned, but has neither acked nor nacked its Message in time. Call ack() or nack() on every path. Only if the method always finishes its work before it returns, @Acknowledgment(POST_PROCESSING) can have the outbox ack instead."),
     SLOW(
             332,
             Level.WARNING,

@@ -231,6 +231,9 @@ final class JobRun {
     /** Where the thread is: its innermost frame, and that of the consumer's method. */
     String location() {
         StackTraceElement[] frames = thread.getStackTrace();
+        if (Call.awaitsAck(frames)) {
+            return "its end: the method has returned, but has not yet acked or nacked its Message";
+        }
         String method = call().map(Call::method).orElse("");
         return Stream.concat(
                         Stream.of(frames).limit(1),
