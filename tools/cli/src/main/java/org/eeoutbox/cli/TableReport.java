@@ -208,6 +208,10 @@ final class TableReport implements Report {
             out.println("Out of order: " + overtaken
                     + " (the consumer has already processed a later event of their aggregate).");
         }
+        if (dryRun && result.outcome().matched() > 0) {
+            out.println(
+                    "New events can overtake these. To prevent that, pause the channel until they have been processed.");
+        }
     }
 
     @Override

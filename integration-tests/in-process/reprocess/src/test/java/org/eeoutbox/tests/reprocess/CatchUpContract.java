@@ -253,9 +253,10 @@ abstract class CatchUpContract extends Releases {
         assertThat(ledger()).containsExactly("a1 of acme", "a2 of acme", "a3 of acme", "a4 of acme");
     }
 
-    @Test
-    void newEventsOfAPausedChannelWaitWhileAConsumerWithoutParkingCatchesUp() throws SQLException {
-        settings.put("outbox.consumer.orders.on-failure", "retry");
+    @ParameterizedTest
+    @ValueSource(strings = {"park", "retry"})
+    void newEventsOfAPausedChannelWaitWhileAConsumerCatchesUp(String onFailure) throws SQLException {
+        settings.put("outbox.consumer.orders.on-failure", onFailure);
         miss(history("a"));
         operations().pause("orders", Deployed.WHY);
         deployLedger().fire(List.of(new Shop.Placed("a", 4)));
@@ -277,7 +278,7 @@ abstract class CatchUpContract extends Releases {
         String preview = "outboxctl catch-up --channel orders --consumer ledger --from '1h ago' --until " + until
                 + " --reason r --dry-run";
 
-        assertThat(paste(preview)).contains("6 of 6", "Out of order: 3 ");
+        assertThat(paste(preview)).contains("6 of 6", "Out of order: 3 ", "pause the channel");
         assertThat(paste(preview + " --output json")).contains("\"overtaken\":3");
     }
 
