@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
-import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.DefaultSet;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.RelayMode;
@@ -112,8 +110,8 @@ public final class Container implements AutoCloseable {
     }
 
     private static RestContexts restContexts(Deployment deployment, Config config) {
-        return new RestContexts(type -> deployment.injected().contains(type)
-                || DefaultSet.of(config).injectsRestContexts());
+        return new RestContexts(type ->
+                deployment.injected().contains(type) || DefaultSet.of(config).injectsRestContexts());
     }
 
     private ClassLoader enterClassLoader() {

@@ -78,8 +78,7 @@ class SharedJarIT {
                 .config("mp.messaging.outgoing.dues.connector", "outbox-kafka")
                 .config("%test.mp.messaging.outgoing.dues.topic", "${PREFIX}.dues")
                 .config("mp.messaging.incoming.dues-loopback.group.id", "shop-${SUFFIX}");
-        TestWar jar =
-                withSharedJar(SharingService.class).config("mp.messaging.outgoing.cards.connector", "outbox-kafka");
+        TestWar jar = withSharedJar(SharingService.class).classes(CardReader.class);
         TestWar sound = withSharedJar(FallbackService.class)
                 .config("outbox.never-fired", SharedEvents.class.getName())
                 .config("outbox.source", "/${SHOP}${OPTIONAL:}")
