@@ -67,6 +67,7 @@ class RolesTest {
             Map.entry(Instant.class, Instant.EPOCH),
             Map.entry(boolean.class, true),
             Map.entry(Optional.class, Optional.empty()),
+            Map.entry(Set.class, Set.of("order.placed")),
             Map.entry(Consumer.class, (Consumer<?>) progress -> {}),
             Map.entry(Intent.class, Intent.because("OPS-17")),
             Map.entry(Repair.class, Repair.payload(new byte[1])),
