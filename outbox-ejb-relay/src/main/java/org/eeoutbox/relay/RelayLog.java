@@ -59,8 +59,8 @@ public enum RelayLog implements LogMessage {
             227,
             Level.ERROR,
             "For %s, the server has ended each new thread of java:comp/DefaultManagedThreadFactory without running it,"
-                    + " so this node may neither publish nor consume. GlassFish does that while the application or version"
-                    + " that first used the factory is disabled or undeployed. Restart the server."),
+                    + " so this node may neither publish nor consume. GlassFish does that to an application whose name"
+                    + " has a version, such as shop:2. Undeploy all its versions, and deploy it without a version."),
     THREADS_RUN_AGAIN(228, Level.INFO, "The server runs the outbox's threads again."),
     NO_STARTUP(
             209,

@@ -23,7 +23,7 @@ final class RelayHealth {
         Verdict verdict = ofRelay(node, Vitals::live);
         if (node.threadsWithheld()) {
             verdict = new Verdict(false, verdict.data())
-                    .with("threads", "the server does not run them; restart it (OUTBOX-227)");
+                    .with("threads", "the server does not run them; see OUTBOX-227 in the log");
         }
         for (IncomingStatus status : node.consumers().incoming()) {
             verdict = status.needsRestart() ? with(verdict, status, false) : verdict;

@@ -106,7 +106,7 @@ class DroppedThreadsTest {
 
             tick(node, 10);
             assertThat(node.status().threadsWithheld()).isTrue();
-            assertThat(log.lines("OUTBOX-227")).singleElement().asString().contains("For 30 s", "Restart the server");
+            assertThat(log.lines("OUTBOX-227")).singleElement().asString().contains("For 30 s", "without a version");
 
             drops = number -> false;
             tick(node, 3);

@@ -35,7 +35,7 @@ class RelayHealthTest {
                 true));
 
         assertThat(verdict.up()).isFalse();
-        assertThat(verdict.data().get("threads")).contains("restart", "OUTBOX-227");
+        assertThat(verdict.data().get("threads")).contains("does not run", "OUTBOX-227");
     }
 
     @Test

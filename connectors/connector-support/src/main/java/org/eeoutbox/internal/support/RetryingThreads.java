@@ -41,7 +41,7 @@ final class RetryingThreads implements ThreadFactory {
             while (!begun.await(RETRY_MILLIS, TimeUnit.MILLISECONDS) && !status.isStopped()) {
                 if (current.getState() == Thread.State.TERMINATED && begun.getCount() > 0) {
                     status.notReceiving(
-                            "The server does not run the channel's threads. If that lasts, restart the server.");
+                            "The server does not run the channel's threads. If that lasts, see OUTBOX-227 in the log.");
                     current = threads.newThread(work);
                     current.start();
                 }

@@ -42,7 +42,8 @@ class GlassFishThreadsIT {
                         .atMost(ShopClient.TIMEOUT)
                         .until(() -> server.logText().contains("OUTBOX-227"));
 
-                domain.run("restart-domain");
+                domain.run("undeploy", "shop:*");
+                domain.run("deploy", war.toString());
                 assertDelivers(server, "33.33");
             }
         }
