@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -100,7 +101,7 @@ class MySqlCaughtDeadlockIT {
             sql.execute("INSERT INTO effect (name) VALUES ('rival')" + ", ('rival')".repeat(100));
             sql.execute(lock("b"));
 
-            deliverThreeEvents(Careless.class, () -> {
+            deliverThreeEvents(Careless.class, () -> {}, () -> {
                 assertThat(LOCKED.await(2, MINUTES)).isTrue();
                 sql.execute(lock("a"));
                 rival.rollback();
@@ -113,15 +114,23 @@ class MySqlCaughtDeadlockIT {
 
     @Test
     void aConsumerWithAnInboxPaysForNoSavepoint() throws Exception {
-        List<String> before = savepoints();
+        List<String> before = new ArrayList<>();
+        // The relay registers the consumer with a savepoint of its own.
+        BatchEndingsContract.Action countOnceRegistered = () -> {
+            eventually(() ->
+                    database.strings("SELECT consumer FROM outbox_consumer").contains("billing"));
+            before.addAll(savepoints());
+        };
 
-        deliverThreeEvents(WithInbox.class, () -> {});
+        deliverThreeEvents(WithInbox.class, countOnceRegistered, () -> {});
 
         assertThat(effects()).containsExactly("1", "2", "3");
         assertThat(savepoints()).isEqualTo(before);
     }
 
-    private static void deliverThreeEvents(Class<?> consumer, BatchEndingsContract.Action meanwhile) throws Exception {
+    private static void deliverThreeEvents(
+            Class<?> consumer, BatchEndingsContract.Action first, BatchEndingsContract.Action meanwhile)
+            throws Exception {
         Map<String, String> config = Map.of(
                 "outbox.source",
                 Node.SOURCE,
@@ -134,11 +143,12 @@ class MySqlCaughtDeadlockIT {
         try (Application application =
                         new Application(database.nodes, config, List.of(Placed.class, Shop.Orders.class, consumer));
                 Node node = new Node(application, database.nodes.source(), false, new Link())) {
+            node.startHeartbeats();
+            first.run();
             application.call(() -> {
                 application.beans().select(Shop.Orders.class).get().fire(events);
                 return true;
             });
-            node.startHeartbeats();
             meanwhile.run();
             eventually(
                     () -> database.strings("SELECT channel FROM outbox_event UNION SELECT channel FROM outbox_waiting")
