@@ -65,6 +65,33 @@ public final class DefaultSet {
         return number >= 4;
     }
 
+    /**
+     * With sets 1 to 3, a test stays green when a consumer's event is parked.
+     *
+     * @return whether the call that delivered the event throws
+     */
+    public boolean failsTestsOnParkedFailures() {
+        return number >= 4;
+    }
+
+    /**
+     * With sets 1 to 3, a test may rely on the real bean although it declares a producer of that type.
+     *
+     * @return whether a test's {@code @Produces} members replace beans
+     */
+    public boolean usesProducersOfTests() {
+        return number >= 4;
+    }
+
+    /**
+     * With sets 1 to 3, constraints are ignored in a test that has no implementation of Bean Validation.
+     *
+     * @return whether the test kit fails where a server would have validated
+     */
+    public boolean requiresValidationInTests() {
+        return number >= 4;
+    }
+
     boolean refusesMistakes() {
         return number >= 4;
     }
