@@ -47,6 +47,12 @@ public enum Setting {
     MESSAGING_DERIVED_NAMES("outbox.messaging.derived-names", "true"),
     /** Whether the test kit parks without being asked to. */
     TESTING_PARKING("outbox.testing.parking", "false"),
+    /** The server on which the test kit creates its databases, instead of using H2. */
+    TESTING_DATABASE_URL("outbox.testing.database.url", ""),
+    /** The test kit's user on that server. */
+    TESTING_DATABASE_USER("outbox.testing.database.user", ""),
+    /** That user's password. */
+    TESTING_DATABASE_PASSWORD("outbox.testing.database.password", ""),
     /** What the start does about the tables. */
     SCHEMA("outbox.schema", "validate"),
     /** The database schema of the tables. */
