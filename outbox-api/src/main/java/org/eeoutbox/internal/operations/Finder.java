@@ -127,6 +127,23 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
     }
 
     /**
+     * Finds the consumers' copies that an event's id stands for when no consumer is named.
+     *
+     * @param id an event's id
+     * @return its undelivered copies; none if the id is that of a copy, or of an event that is itself unpublished
+     */
+    public List<EventInfo> undeliveredCopies(UUID id) {
+        Optional<EventDetails> own = operations.show(id);
+        if (own.isPresent() && own.get().event().state() != EventState.PUBLISHED) {
+            return List.of();
+        }
+        return operations.parked(id.toString()).stream()
+                .map(ParkedEvent::event)
+                .filter(copy -> copy.state() != EventState.PUBLISHED)
+                .toList();
+    }
+
+    /**
      * Finds the key under which an aggregate's events wait for one consumer.
      *
      * @param aggregate with the channel that the consumer reads

@@ -2,8 +2,12 @@ package org.eeoutbox.cli;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import org.eeoutbox.OutboxException;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.Erasure;
@@ -64,6 +68,23 @@ abstract class ChangeCommand extends DatabaseCommand {
     @Override
     final boolean isConfirmed() {
         return yes || dryRun || !needsYes();
+    }
+
+    /** Finds the rows of all IDs before it changes the first, and reports the finished changes even if a later one throws. */
+    final int changeEach(
+            List<String> ids, Function<String, List<UUID>> rowsOf, Function<UUID, Outcome> change, Report report) {
+        List<List<UUID>> rows = ids.stream().map(rowsOf).toList();
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int i = 0; i < ids.size(); i++) {
+            try {
+                rows.get(i).forEach(row -> outcomes.add(change.apply(row)));
+            } catch (OutboxException e) {
+                report(report, outcomes);
+                tell("outboxctl: stopped at event " + ids.get(i));
+                throw e;
+            }
+        }
+        return report(report, outcomes);
     }
 
     final int report(Report report, List<Outcome> outcomes) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.OutboxException;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
@@ -22,7 +21,8 @@ abstract class QuarantineCommand extends ChangeCommand {
     @Parameters(
             paramLabel = "ID",
             arity = "0..*",
-            description = "Event IDs, with --consumer if they are parked. Alternatively use filters or --all.")
+            description =
+                    "Event IDs, with --consumer if several consumers have them. Alternatively use filters or --all.")
     private List<String> ids = new ArrayList<>();
 
     @Mixin
@@ -74,17 +74,10 @@ abstract class QuarantineCommand extends ChangeCommand {
             name(affected);
             return report(report, many(operations, selected, intent, this::progress), affected);
         }
-        List<UUID> rows = ids.stream()
-                .map(id -> ConsumerOption.row(finder(operations), id, criteria.consumer()))
-                .toList();
-        List<Outcome> outcomes = new ArrayList<>();
-        try {
-            rows.forEach(id -> outcomes.add(one(operations, id, intent)));
-        } catch (OutboxException e) {
-            report(report, outcomes);
-            tell("outboxctl: stopped at event " + ids.get(outcomes.size()));
-            throw e;
-        }
-        return report(report, outcomes);
+        return changeEach(
+                ids,
+                id -> List.of(ConsumerOption.rowToChange(finder(operations), id, criteria.consumer())),
+                row -> one(operations, row, intent),
+                report);
     }
 }

@@ -111,7 +111,7 @@ final class RepairCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        UUID id = ConsumerOption.row(finder(operations), event, consumer.name());
+        UUID id = ConsumerOption.rowToChange(finder(operations), event, consumer.name());
         try {
             return report(report, List.of(operations.repair(id, repair(operations, id), intent)));
         } catch (OutOfMemoryError e) {

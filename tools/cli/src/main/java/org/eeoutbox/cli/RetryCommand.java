@@ -1,5 +1,6 @@
 package org.eeoutbox.cli;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -8,14 +9,24 @@ import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** Ends the back-off of many events. */
+/** Retries events by their IDs, or ends the back-off of many. */
 @NullMarked
 @Command(
         name = "retry",
-        description = "Retry failed events now, without waiting for their back-off.",
+        description = {
+            "Retry a failed event now, whether it is retrying or quarantined.",
+            "An event that you name by its ID gets all its attempts again. Filters and --all only end the back-off of retrying events; for many quarantined ones, use 'republish'."
+        },
         usageHelpAutoWidth = true)
 final class RetryCommand extends ChangeCommand {
+
+    @Parameters(
+            paramLabel = "ID",
+            arity = "0..*",
+            description = "Event IDs. Without --consumer, each is retried for all consumers in which it has failed.")
+    private List<String> ids = new ArrayList<>();
 
     @Mixin
     private final CriteriaOptions criteria = new CriteriaOptions();
@@ -36,14 +47,23 @@ final class RetryCommand extends ChangeCommand {
     @Override
     void check() {
         super.check();
-        boolean filtered = !criteria.isEmpty() || criteria.consumer().isPresent();
-        if (filtered == all) {
-            throw bad("select events either with filters such as --consumer, or with --all");
+        ids.forEach(id -> ConsumerOption.check(id, criteria.consumer()));
+        boolean filtered =
+                !criteria.isEmpty() || (ids.isEmpty() && criteria.consumer().isPresent());
+        if (ids.isEmpty() ? filtered == all : filtered || all) {
+            throw bad("select events with exactly one of: IDs, filters such as --consumer, or --all");
         }
     }
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
+        if (!ids.isEmpty()) {
+            return changeEach(
+                    ids,
+                    id -> ConsumerOption.rowsToRetry(finder(operations), id, criteria.consumer()),
+                    row -> operations.republish(row, intent),
+                    report);
+        }
         return report(report, List.of(operations.retry(criteria.in(EventState.WAITING), intent)));
     }
 }

@@ -131,7 +131,9 @@ class ByConsumerTest {
         assertThat(json.json().getJsonArray("events")).isEmpty();
         assertThat(json.err()).contains("--consumer", "shipping");
         assertThat(run("discard --channel orders --reason r --yes").out()).contains("0 of 0");
-        assertThat(run("discard " + POISON + " --reason r --yes").out()).contains("Nothing done", "name the consumer");
+        assertThat(run("discard " + POISON.replace("701", "702") + " --reason r --yes")
+                        .out())
+                .contains("Nothing done", "name the consumer");
         assertThat(quarantined()).containsExactly(COPY);
 
         JsonObject row = run("find --channel orders --include-parked --output json")
