@@ -92,6 +92,15 @@ public final class DefaultSet {
         return number >= 4;
     }
 
+    /**
+     * With sets 1 to 3, a test may pass although its contract file has a repeated key or a second document.
+     *
+     * @return whether such a file fails the test, instead of causing a warning
+     */
+    public boolean rejectsAmbiguousContracts() {
+        return number >= 4;
+    }
+
     boolean refusesMistakes() {
         return number >= 4;
     }
