@@ -173,6 +173,11 @@
       </dependency>
       <dependency>
         <groupId>org.eeoutbox</groupId>
+        <artifactId>outbox-server-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eeoutbox</groupId>
         <artifactId>outbox-store-contract</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -62,6 +62,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-server-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>fish.payara.arquillian</groupId>
       <artifactId>arquillian-payara-micro-managed</artifactId>
       <version>${arquillian-payara.version}</version>

@@ -19,6 +19,15 @@ public interface CallObserver {
     /** Called when all of this node's consumers are done with a broker's message, even if none accepts its type. */
     default void consumed(ConsumerChannel channel, Envelope event) {}
 
+    /** Called when a consumer's work on an event has committed, or when it has passed over a type that it does not take. */
+    default void processed(TypedConsumer consumer, Envelope event) {}
+
+    /**
+     * Called when a consumer has failed on an event, before the event is parked, retried or quarantined. Unlike {@link
+     * Ending}, this includes timeouts, and leaves out calls that are repeated at once, as after a deadlock or in a batch.
+     */
+    default void failed(TypedConsumer consumer, Envelope event, Throwable cause) {}
+
     /** The callback for the end of one consumer call. */
     @FunctionalInterface
     interface Ending {

@@ -9,6 +9,7 @@ import org.eeoutbox.internal.connector.IncomingChannels;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelDeployment;
+import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.OwnTenants;
 import org.eeoutbox.relay.engine.Destinations;
@@ -112,6 +113,7 @@ public final class BeanParts implements NodeParts {
     public Optional<DeliveryEngine> delivery(Host host) {
         Optional<DeliveryEngine> delivery = plan.consumers().engine(beans, host, host::consumerNanoTime);
         delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
+        delivery.ifPresent(engine -> beans.select(CallObserver.class).forEach(engine::observe));
         return delivery;
     }
 

@@ -106,6 +106,7 @@ final class ConsumerBatch {
         }
         events.forEach(
                 each -> each.member().delivery().progressOf(consumer.name()).after(CallVerdict.DONE));
+        events.forEach(each -> recipient.reportProcessed(each.member().route().event()));
         return true;
     }
 

@@ -183,7 +183,7 @@ public final class ChannelDeliveries {
     }
 
     void consumed(Envelope message) {
-        observers.forEach(observer -> Recipient.quietly(() -> observer.consumed(channel, message)));
+        observers.forEach(observer -> ConsumerObservers.quietly(() -> observer.consumed(channel, message)));
     }
 
     /** Logs and counts an event of a retired tenant, which gets no call. */
@@ -191,6 +191,6 @@ public final class ChannelDeliveries {
         String tenant = String.valueOf(route.owned().tenant());
         ConsumerLog.RETIRED.limited(
                 limiter, tenant, null, channel.settings().nameOf(route.event()), channel.name(), tenant);
-        observers.forEach(observer -> Recipient.quietly(() -> observer.dropped(channel.name())));
+        observers.forEach(observer -> ConsumerObservers.quietly(() -> observer.dropped(channel.name())));
     }
 }

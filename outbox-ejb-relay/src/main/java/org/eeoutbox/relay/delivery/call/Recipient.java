@@ -3,9 +3,7 @@ package org.eeoutbox.relay.delivery.call;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,7 +42,7 @@ public final class Recipient {
     private final @Nullable ConsumerParking parking;
     private final ConsumerIsolation isolation;
     private final CallFailureClassifier classifier;
-    private final List<CallObserver> observers;
+    private final ConsumerObservers observers;
     private final LogLimiter limiter;
     private final CallLog log;
     private final LateFailures lateFailures;
@@ -63,7 +61,7 @@ public final class Recipient {
         this.isolation = isolation;
         this.lateFailures = new LateFailures(isolation::now);
         this.classifier = classifier;
-        this.observers = observers;
+        this.observers = new ConsumerObservers(consumer, observers);
         this.limiter = limiter;
         this.log = new CallLog(consumer, limiter);
     }
@@ -135,13 +133,18 @@ public final class Recipient {
             ConsumerTurn turn = new ConsumerTurn(isolation, subject);
             Duration timeout = consumer.channel().settings().timeout().orElse(Duration.ZERO);
             turn.called(timeout.toNanos(), /* ignored= */ false);
-            return progress.after(turn.failed(verdict, progress));
+            return observers.report(progress.after(turn.failed(verdict, progress)), progress, route.event());
         }
         NextAction action;
         do {
             action = progress.after(takeTurn(progress, route, subject, request, supervision));
         } while (action.is(NextAction.Type.REPEAT));
-        return action;
+        return observers.report(action, progress, route.event());
+    }
+
+    /** Notifies the observers that the consumer's work on an event has committed. */
+    public void reportProcessed(Envelope event) {
+        observers.processed(event);
     }
 
     /** Prepares the calls of the methods that take an event. May block. */
@@ -345,14 +348,13 @@ public final class Recipient {
 
     /** Makes one call, notifies the observers before and after it, and returns what it has thrown. */
     public Optional<Throwable> observed(Call call, TenantScope tenant, ConsumerTurn turn) {
-        Deque<CallObserver.Ending> endings = new ArrayDeque<>(2);
-        observers.forEach(observer -> quietly(() -> endings.push(observer.started(call))));
+        CallObserver.Ending ending = observers.started(call);
         long start = isolation.now();
         Optional<Throwable> thrown = call.run(tenant);
         long nanos = isolation.now() - start;
         turn.called(nanos, call.outcome().isIgnored());
-        thrown.ifPresent(failure -> quietly(() -> explain(call, failure, nanos)));
-        endings.forEach(ending -> quietly(() -> ending.ended(thrown.orElse(null))));
+        thrown.ifPresent(failure -> ConsumerObservers.quietly(() -> explain(call, failure, nanos)));
+        ending.ended(thrown.orElse(null));
         return thrown;
     }
 
@@ -360,14 +362,6 @@ public final class Recipient {
         if (FailureText.hintOf(failure).isEmpty()) {
             SlowFailure.describe(call, failure, Duration.ofNanos(nanos), consumer)
                     .ifPresent(hint -> failure.addSuppressed(new FailureText.Hint(hint)));
-        }
-    }
-
-    static void quietly(Runnable observation) {
-        try {
-            observation.run();
-        } catch (RuntimeException | LinkageError e) {
-            // Metrics and tracing must not fail a delivery.
         }
     }
 

@@ -90,7 +90,8 @@ public class JdbcStore implements OperatedStore {
         return schema;
     }
 
-    DataSource relaySource() {
+    /** The data source whose user may read and change all the event tables. */
+    public DataSource relaySource() {
         return relaySource.get();
     }
 
