@@ -67,9 +67,9 @@ record ProductionPath(DatabaseServer server) {
 
     /** Migrates as an application that has followed the advice, and checks that its first script has run. */
     private static void startWithBaseline(DataSource owner) throws SQLException {
-        for (Path page : List.of(PAGE, Path.of("../../README.md"))) {
-            assertThat(page).content(UTF_8).contains(".baselineOnMigrate(true).baselineVersion(\"0\")");
-        }
+        assertThat(PAGE.resolveSibling("existing-application.md"))
+                .content(UTF_8)
+                .contains(".baselineOnMigrate(true).baselineVersion(\"0\")");
         ownFlyway(owner).baselineOnMigrate(true).baselineVersion("0").load().migrate();
         execute(owner, "DELETE FROM customer;");
     }

@@ -66,7 +66,9 @@ class EveryGuideTest {
 
     @Test
     void eachChapterEndsWithALinkToTheNext() throws IOException {
-        List<String> chapters = pagesIn("guide");
+        List<String> chapters = pagesIn("guide").stream()
+                .filter(page -> page.matches("guide/\\d.*"))
+                .toList();
         for (int i = 1; i < chapters.size(); i++) {
             assertThat(Guide.read("docs/" + chapters.get(i - 1)))
                     .endsWith("](" + Path.of(chapters.get(i)).getFileName() + ")\n");

@@ -150,7 +150,6 @@ class GuideIT {
         shop.run(page.next("outbox-cli"));
         shop.run(page.next("alias"));
         shop.run(page.next("schema migrate"));
-        page.next("Flyway"); // ProductionPath runs it.
         page.next("db.example.com"); // ReadTimeoutIT and FailoverIT use it.
         shop.edit(ShopFolder.CONFIG, "outbox.schema=create", "");
         shop.configure(page.next("outbox.source"));
