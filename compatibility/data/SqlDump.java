@@ -50,6 +50,9 @@ final class SqlDump {
                 dump.rows("outbox_node");
                 dump.rows("outbox_call");
             }
+            if (dump.hasVersion(9)) {
+                dump.rows("outbox_report");
+            }
             // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
             if (!database.equals("mysql")) {
                 dump.position();

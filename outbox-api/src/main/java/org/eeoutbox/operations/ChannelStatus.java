@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One channel, as the tables show it. They do not record whether a node can reach its broker.
+ * One channel, as its events and the nodes' reports show it. Neither records whether a relay can reach its broker.
  *
  * @param name the channel
  * @param state the first state that applies
@@ -32,7 +32,7 @@ public record ChannelStatus(
 
     /** A channel's state, in order of precedence. Later releases may add states. */
     public enum State {
-        /** It has events, but no relay has registered it. */
+        /** It has events, but no relay has registered it; or it is the own channel of a consumer that no node runs any more. */
         UNSERVED,
         /** It was paused, by an operator or because an external reader may have missed events. */
         PAUSED,
@@ -41,12 +41,12 @@ public record ChannelStatus(
         /**
          * An event that is pending, or waits at its consumer's request or for its circuit breaker, is over a minute old, or another is
          * overdue by as much. A consumer's own channel that would be {@link #OK} also has this state while the channel that it consumes
-         * has an event of that age. Its counts and its lag are still those of its parked events.
+         * has an event of that age, or while it is that far behind its broker. Its counts and its lag are still those of its parked events.
          */
         LAGGING,
         /**
          * It has quarantined events, blocked aggregates, a call that hangs, or an event that keeps failing or cannot be delivered
-         * although it uses no attempt.
+         * although it uses no attempt. Or nodes publish it to different destinations, or a consumer gets nothing from its broker.
          */
         DEGRADED,
         /** None of the above. */

@@ -425,6 +425,20 @@ public interface OutboxOperations {
     }
 
     /**
+     * Records that a consumer was removed on purpose, so that the overview stops reporting that no node runs it. Its parked events
+     * and its inbox stay. A node that has the consumer reports it again.
+     *
+     * @param channel as the consumer's {@code @Incoming} named it
+     * @param consumer its name
+     * @param intent the reason, and whether this is a dry run
+     * @return not done if a node runs it, or none has reported it
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default Outcome forgetConsumer(String channel, String consumer, Intent intent) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot forget consumers.");
+    }
+
+    /**
      * Makes every aggregate continue above all sequences issued so far, including those lost in a restore or an
      * asynchronous failover. Call it before the application writes again: stored events keep their sequences.
      *

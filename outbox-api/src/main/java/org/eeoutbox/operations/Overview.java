@@ -8,8 +8,8 @@ import org.jspecify.annotations.NullMarked;
  * The state of all channels.
  *
  * @param at when it was read, by the database's clock
- * @param channels those that are registered or have unpublished events, and the own channels of a broker's paused consumers, by
- *     name; unmodifiable
+ * @param channels those that are registered or have unpublished events, and the own channels of a broker's consumers that
+ *     are paused or in trouble, by name; unmodifiable
  */
 @NullMarked
 public record Overview(Instant at, List<ChannelStatus> channels) {

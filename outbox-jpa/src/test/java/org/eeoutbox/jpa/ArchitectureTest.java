@@ -32,6 +32,7 @@ class ArchitectureTest {
             ".store.copies",
             ".store.backlog",
             ".store.rollout",
+            ".store.report",
             ".store.relay",
             ".retention",
             ".db.h2",

@@ -32,7 +32,7 @@ public final class SchemaVersions {
         }
     }
 
-    /** Removes what v7.sql and v8.sql add. */
+    /** Removes what v7.sql and the later scripts add. */
     private static void undoSeventh(DataSource source, TableNames names) throws SQLException {
         try (Connection connection = source.getConnection()) {
             Dialect dialect = Dialect.of(connection);
@@ -50,7 +50,8 @@ public final class SchemaVersions {
             sql.execute("DROP TABLE outbox_served");
             sql.execute("DROP TABLE outbox_node");
             sql.execute("DROP TABLE outbox_call");
-            sql.execute("DELETE FROM outbox_schema WHERE version IN (7, 8)");
+            sql.execute("DROP TABLE outbox_report");
+            sql.execute("DELETE FROM outbox_schema WHERE version >= 7");
         }
     }
 

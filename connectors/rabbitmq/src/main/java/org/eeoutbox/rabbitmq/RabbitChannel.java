@@ -46,4 +46,9 @@ record RabbitChannel(RabbitEndpoint endpoint, String exchange, DestinationTempla
     public String destination(OutboxEvent event) {
         return (exchange.isEmpty() ? "" : exchange + ":") + routingKey.resolve(event);
     }
+
+    @Override
+    public String describeDestination() {
+        return system() + ":" + (exchange.isEmpty() ? "" : exchange + ":") + routingKey;
+    }
 }

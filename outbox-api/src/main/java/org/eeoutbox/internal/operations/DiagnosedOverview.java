@@ -2,9 +2,11 @@ package org.eeoutbox.internal.operations;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.operations.ChannelStatus;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Overview;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when it was read, by the database's clock
  * @param rows by name
+ * @param nodes those that run first; none before schema version 9
  */
-public record DiagnosedOverview(Instant at, List<Row> rows) {
+public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> nodes) {
 
     /** Implemented by the outbox's own {@link OutboxInspection}. */
     public interface Source {
@@ -32,15 +35,20 @@ public record DiagnosedOverview(Instant at, List<Row> rows) {
      * A channel, or one consumer's parked events.
      *
      * @param status its reason words the cause and the next step
+     * @param shownState the state for people: {@code degraded} for a channel whose consumer needs attention, {@code unknown} for a
+     *     broker's consumer without evidence, and otherwise that of the status
+     * @param onlyReported whether the state would be OK but for the nodes' reports
      * @param cause the cause's code, such as {@code calls-hang}
      * @param event the stored event that shows the cause, if there is one
-     * @param command an outboxctl command for that event, which changes nothing
+     * @param command an outboxctl command for the next step, which changes nothing
      * @param failing the events that keep failing, even if the row has a more urgent cause
      */
     public record Row(
             ChannelStatus status,
+            String shownState,
+            boolean onlyReported,
             String cause,
-            @Nullable UUID event,
+            @Nullable EventInfo event,
             @Nullable String command,
             @Nullable Failing failing) {}
 
@@ -68,8 +76,16 @@ public record DiagnosedOverview(Instant at, List<Row> rows) {
         return new DiagnosedOverview(
                 overview.at(),
                 overview.channels().stream()
-                        .map(status -> new Row(status, "unknown", null, null, null))
-                        .toList());
+                        .map(status -> new Row(
+                                status,
+                                status.state().name().toLowerCase(Locale.ROOT),
+                                false,
+                                "unknown",
+                                null,
+                                null,
+                                null))
+                        .toList(),
+                List.of());
     }
 
     /**

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.log.LogText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node stores about its calls in the error column of an event that it has reserved. No other column has these facts, so the
- * sentences are a data format that is shared with other releases. Do not reword them.
+ * What the status knows about a channel's calls. It comes from the nodes' reports where all nodes write one. Older nodes, older
+ * tables and tenants' stores have only the sentences in the error column of a reserved event, so those are a data format that is
+ * shared with other releases. Do not reword them.
  *
  * @param method the method of the last call that the report names, which is the longest; null if it names none
  * @param elapsed how long that call has been running, or zero
@@ -28,8 +30,13 @@ public record CallReport(
     /** A report without facts. */
     public static final CallReport NONE = new CallReport(null, Duration.ZERO, false, null, null);
 
-    /** Follows the consumer's name in the report of a stopped consumer. */
-    public static final String STOPPED_BY = " is stopped by ";
+    /** A call of this length has not merely begun just before the end of its claim, so nodes report it. */
+    public static final Duration LONG_CALL = Duration.ofSeconds(3);
+
+    /** What to do about a stopped consumer. */
+    public static final String RESTART = "Restart the node, and set a timeout in the client that these calls wait for.";
+
+    private static final String STOPPED_BY = " is stopped by ";
 
     private static final Duration HANGS_AFTER = Duration.ofSeconds(30);
     private static final String EXPECTED = " That is within slow-after.";
@@ -45,9 +52,8 @@ public record CallReport(
      */
     public static String ofCall(SlowCall call, Duration slowAfter) {
         Duration elapsed = call.elapsed();
-        boolean longButExpected = elapsed.compareTo(HANGS_AFTER) >= 0 && elapsed.compareTo(slowAfter) < 0;
         return call.method() + " has been running for " + elapsed.toSeconds() + " s."
-                + (longButExpected ? EXPECTED : "");
+                + (isLongButExpected(elapsed, slowAfter) ? EXPECTED : "");
     }
 
     /**
@@ -87,5 +93,37 @@ public record CallReport(
      */
     public boolean hangs() {
         return !expected && elapsed.compareTo(HANGS_AFTER) >= 0;
+    }
+
+    /**
+     * Judges a running call.
+     *
+     * @param elapsed how long it has been running
+     * @param slowAfter its channel's setting
+     * @return whether only that setting keeps it from counting as hanging
+     */
+    public static boolean isLongButExpected(Duration elapsed, Duration slowAfter) {
+        return elapsed.compareTo(HANGS_AFTER) >= 0 && elapsed.compareTo(slowAfter) < 0;
+    }
+
+    /**
+     * Writes the sentence about a stopped consumer.
+     *
+     * @param consumer its name
+     * @param calls how many of its calls do not return
+     * @return the text to store or to show, with a blank at its end
+     */
+    public static String ofStopped(String consumer, int calls) {
+        return "The consumer '" + consumer + "'" + STOPPED_BY + countStopping(calls) + ". ";
+    }
+
+    /**
+     * Counts the calls that stop a consumer.
+     *
+     * @param calls their number
+     * @return such as "2 calls that do not return"
+     */
+    public static String countStopping(int calls) {
+        return LogText.count(calls, "call") + (calls == 1 ? " that does not return" : " that do not return");
     }
 }

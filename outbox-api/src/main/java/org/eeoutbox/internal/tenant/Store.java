@@ -1,8 +1,10 @@
 package org.eeoutbox.internal.tenant;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
@@ -81,5 +83,14 @@ public interface Store {
      */
     default long checkUnserved(Set<String> served, Duration validity) {
         return 0;
+    }
+
+    /**
+     * Creates the writer of a node's reports, without reaching the database.
+     *
+     * @return empty if this kind of store keeps none
+     */
+    default Optional<ReportWriter> newReportWriter() {
+        return Optional.empty();
     }
 }

@@ -105,4 +105,14 @@ public interface BoundChannel {
     default String destination(OutboxEvent event) {
         return event.channel();
     }
+
+    /**
+     * Names where the channel publishes, for the status. Nodes that return different texts for one channel are reported as
+     * misconfigured, so leave out addresses and credentials.
+     *
+     * @return by default the {@link #system} and the {@link #template}, such as {@code kafka:orders}
+     */
+    default String describeDestination() {
+        return system() + template().map(name -> ":" + name).orElse("");
+    }
 }

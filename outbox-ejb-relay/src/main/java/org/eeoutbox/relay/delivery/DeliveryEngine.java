@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -166,6 +167,18 @@ public final class DeliveryEngine {
             record.refresh();
             missedEvents.ifPresent(MissedEventsMonitor::checkIfDue);
         }
+    }
+
+    /** The id of this run of the node. */
+    public UUID nodeId() {
+        return record.id();
+    }
+
+    /** Begins to observe the consumers for the node's report. */
+    public ConsumerReports reports() {
+        ConsumerReports reports = new ConsumerReports(deliveries, schedulers, subscribers, clock);
+        observe(reports);
+        return reports;
     }
 
     public Pauses pauses() {

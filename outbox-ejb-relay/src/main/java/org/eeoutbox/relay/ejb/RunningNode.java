@@ -62,6 +62,7 @@ public class RunningNode implements RelayStatus {
             started.tickInterval()
                     .ifPresent(interval -> timers.repeat("outbox-heartbeat", started::tick, interval, interval));
             timers.repeat("outbox-retention", started::runRetention, Duration.ofSeconds(1), Duration.ofMinutes(1));
+            timers.repeat("outbox-report", started::report, Duration.ofSeconds(1), Duration.ofSeconds(3));
             set(started);
         } catch (RuntimeException e) {
             started.stop(Duration.ZERO);

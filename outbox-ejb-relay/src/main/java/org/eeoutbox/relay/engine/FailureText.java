@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.jspecify.annotations.NullMarked;
 
 /** Describes a failure for operators. The outermost exception often says only that a commit or a handshake failed. */
@@ -12,6 +13,9 @@ public final class FailureText {
 
     /** Half of what the store keeps of an error, which leaves room for the root cause. */
     private static final int MAX_OUTER_TEXT = 1_000;
+
+    /** Leaves room in a stored error for the consumer's method and the SQL state. */
+    private static final int MAX_BEFORE_STATE = 1_700;
 
     private FailureText() {}
 
@@ -38,6 +42,15 @@ public final class FailureText {
                 + hintOf(failure).map(hint -> " [" + hint + "]").orElse("");
     }
 
+    /** Like {@link #withRootCause}, and then the SQL state of a database's error, which the status reads. Do not reword that. */
+    static String withSqlState(Throwable failure) {
+        String text = withRootCause(failure);
+        String state = FailureSummary.of(failure).sqlState();
+        return state == null
+                ? text
+                : text.substring(0, Math.min(text.length(), MAX_BEFORE_STATE)) + " [SQL state " + state + "]";
+    }
+
     private static String outerAndRoot(Throwable failure) {
         String outer = text(failure);
         String root = text(root(failure));
@@ -48,8 +61,9 @@ public final class FailureText {
 
     /** Only the classes of the two: a connector's message may quote its URL, with credentials. */
     public static String classes(Throwable failure) {
-        String outer = failure.getClass().getSimpleName();
-        String root = root(failure).getClass().getSimpleName();
+        Throwable thrown = RedactedException.original(failure);
+        String outer = thrown.getClass().getSimpleName();
+        String root = root(thrown).getClass().getSimpleName();
         return outer.equals(root) ? outer : outer + ", caused by " + root;
     }
 

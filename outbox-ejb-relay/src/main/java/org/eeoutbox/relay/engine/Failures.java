@@ -89,7 +89,7 @@ final class Failures {
 
     /** Stores what local consumers have decided. If a classifier blames the event for an outage, the relay's attempts apply. */
     Failed decided(Claimed claimed, Decided nack, boolean hopeless) {
-        String error = nack.receiver() + ": " + FailureText.withRootCause(nack.cause());
+        String error = nack.receiver() + ": " + FailureText.withSqlState(nack.cause());
         Claimed named = nack.consumer().map(claimed::withFailedConsumer).orElse(claimed);
         if (nack.postpones()) {
             String kind =

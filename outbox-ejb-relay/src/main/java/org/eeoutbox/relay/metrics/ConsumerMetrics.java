@@ -3,9 +3,7 @@ package org.eeoutbox.relay.metrics;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
+import org.eeoutbox.relay.consumer.DueTime;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures the calls of typed consumers. Thread-safe. */
@@ -101,24 +100,8 @@ public final class ConsumerMetrics implements CallObserver {
 
     /** Clocks differ, so the lag is at least zero. */
     private Optional<Duration> lag(EventMetadata event) {
-        return dueTime(event)
+        return DueTime.of(event)
                 .map(time -> Duration.between(time, clock.instant()))
                 .map(lag -> lag.isNegative() ? Duration.ZERO : lag);
-    }
-
-    /** An outbox's unordered event that names no due time may have been delayed all the same, and then been retried. */
-    private static Optional<Instant> dueTime(EventMetadata event) {
-        if (event.attribute("schemaversion").isEmpty()
-                || event.attribute("sequence").isPresent()) {
-            return event.time();
-        }
-        try {
-            // The due time may have passed long before the event was fired.
-            return event.attribute("availableat")
-                    .map(Instant::parse)
-                    .map(due -> event.time().filter(due::isBefore).orElse(due));
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -42,6 +42,12 @@ public enum Metric {
     STORES_FAILING(Kind.GAUGE, "outbox.stores.failing", "Listed stores that this node cannot use"),
     /** As after a rename. The log names the channels. */
     UNSERVED(Kind.GAUGE, "outbox.unserved.events", "Overdue events of channels that no relay has, cluster-wide"),
+    /** From the nodes' reports. */
+    CONFLICTS(
+            Kind.GAUGE,
+            "outbox.destination.conflicts",
+            "Running nodes that publish the channel to another destination than this node",
+            "channel"),
     /** Set by the adaptive throttle. */
     THROTTLE_LIMIT(
             Kind.GAUGE,

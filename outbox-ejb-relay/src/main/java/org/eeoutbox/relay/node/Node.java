@@ -26,7 +26,7 @@ import org.eeoutbox.spi.Tenants;
 
 /**
  * The outbox of one deployment on one server: the relays of its stores, the delivery to its consumers, and their monitoring. A node
- * has no timer. Its host calls {@link #tick} and {@link #runRetention}, and reports commits. Thread-safe.
+ * has no timer. Its host calls {@link #tick}, {@link #report} and {@link #runRetention}, and reports commits. Thread-safe.
  */
 public final class Node {
 
@@ -49,6 +49,7 @@ public final class Node {
     private final HeartbeatPolling pace;
 
     private final Optional<NodeMetrics> metrics;
+    private final NodeReporter reporter;
     private final Cleanup cleaning = new Cleanup();
     private final Cleanup reading = new Cleanup();
     private volatile Optional<String> walState = Optional.empty();
@@ -80,7 +81,12 @@ public final class Node {
         stores = new StoreRunner(tenantStores.map(bean -> () -> host.listedStores(bean)), this::cleanListed, runtime);
         publishing = relaying.map(any -> new Publishing(parts, host, stores, delivery));
         pace = publishing.map(Publishing::pace).orElseGet(() -> new HeartbeatPolling(host::nanoTime));
-        metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers);
+        Optional<Stores> tables = publishing.isPresent() || delivery.isPresent() ? parts.stores() : Optional.empty();
+        reporter = new NodeReporter(
+                () -> tables.flatMap(all -> all.defaultStore().newReportWriter()),
+                new ReportSource(plan, delivery.orElse(null), receivers),
+                host::nanoTime);
+        metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers, reporter);
     }
 
     /**
@@ -164,6 +170,14 @@ public final class Node {
         receivers.connectors().forEach(each -> each.pause(waiting));
         publishing.ifPresent(each -> each.pace().committed());
         stores.statuses().forEach(store -> stores.poll(store.name()));
+    }
+
+    /** Writes the node's report if it is due. To be called every few seconds, on another thread than {@link #tick}. */
+    public void report() {
+        // A server's pool logs a stack trace for each connection that it cannot open.
+        if (!stopping && (publishing.isEmpty() || !pace.isFailing())) {
+            reporter.reportIfDue();
+        }
     }
 
     /** Runs the default store's retention. To be called about once a minute. */
@@ -270,6 +284,7 @@ public final class Node {
             relaysStopped.run();
         };
         delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
+        reporter.stop();
         retentionRuns.awaitEnd(deadline);
         // On some servers the metrics outlive the application.
         metrics.ifPresent(NodeMetrics::close);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
@@ -56,7 +57,8 @@ final class NodeMetrics {
             StoreRunner stores,
             Optional<Publishing> publishing,
             Optional<DeliveryEngine> delivery,
-            ReceiverWatch receivers) {
+            ReceiverWatch receivers,
+            NodeReporter reporter) {
         Optional<Meter> meter = Optional.empty();
         try {
             meter = parts.meter();
@@ -68,6 +70,9 @@ final class NodeMetrics {
             NodeMetrics metrics = new NodeMetrics(meter.get(), parts, channels, delivery, receivers);
             publishing.ifPresent(each -> metrics.exportChannels(channels, each.figures(), stores));
             publishing.ifPresent(each -> metrics.meter.gauge(Metric.UNSERVED, each.unserved()::total));
+            channels.stream()
+                    .filter(name -> ParkingChannel.parse(name).isEmpty())
+                    .forEach(name -> metrics.meter.gauge(Metric.CONFLICTS, () -> reporter.conflictsOf(name), name));
             metrics.exportStores(stores);
             delivery.ifPresent(metrics::exportCalls);
             metrics.exportInboxes();

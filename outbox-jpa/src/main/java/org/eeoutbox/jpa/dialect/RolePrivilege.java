@@ -57,7 +57,9 @@ public record RolePrivilege(
     String feature() {
         return switch (relation) {
             case "outbox_subscription" -> "pausing a consumer";
-            case "outbox_node", "outbox_call" -> "detecting events that crash a node";
+            case "outbox_report" -> "the nodes' reports";
+            case "outbox_node" -> "tracking the running nodes";
+            case "outbox_call" -> "detecting events that crash a node";
             case "outbox_rollout", "outbox_served" -> "reporting events that a release leaves behind";
             case "outbox_waiting" -> "cancelling a scheduled event";
             default -> "reprocessing";

@@ -112,7 +112,8 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Dia
                                         session.sql(),
                                         session.sql().now(),
                                         session.stoppedChannels(),
-                                        session.subscriptions())
+                                        session.subscriptions(),
+                                        session.reports())
                                 .read(busiest));
     }
 

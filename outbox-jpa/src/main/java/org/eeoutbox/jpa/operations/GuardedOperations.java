@@ -269,6 +269,12 @@ public class GuardedOperations implements OutboxOperations {
     }
 
     @Override
+    public Outcome forgetConsumer(String channel, String consumer, Intent intent) {
+        return access().change(
+                        Subject.NONE, operator -> new ConsumerActions(channel, consumer, intent).forget(operator));
+    }
+
+    @Override
     public Outcome restartSequences(Intent intent) {
         return access().run(OPERATOR, Subject.NONE, operator -> StoreActions.restartSequences(operator, intent));
     }

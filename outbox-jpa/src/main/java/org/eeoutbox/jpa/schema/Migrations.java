@@ -42,6 +42,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             // Later tables are not looked for: MySQL hides them from a user whose roles have not been renewed.
             List.of(),
             List.of(),
+            List.of(),
             List.of());
 
     private static final int VERSION = VERSIONS.size();

@@ -65,6 +65,9 @@ public record VersionRows(int version, boolean lost, List<String> inserts) {
     /** Looks only at what the application's role can see in the catalog. MySQL hides version 7's new table from it. */
     private static int versionOfStructure(Sql sql, SchemaDialect dialect, Names names) throws SQLException {
         if (hasColumn(sql, dialect, names, "outbox_waiting", "failed_consumer")) {
+            if (dialect.exists(sql.connection(), names, "outbox_report")) {
+                return 9;
+            }
             return dialect.exists(sql.connection(), names, "outbox_call") ? 8 : 7;
         }
         for (Marker marker : MARKERS) {

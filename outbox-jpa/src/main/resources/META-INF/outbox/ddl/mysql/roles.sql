@@ -109,4 +109,19 @@ EXECUTE next_grant;
 SET @next_grant = IF(@has_nodes, 'GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator', 'DO 0');
 PREPARE next_grant FROM @next_grant;
 EXECUTE next_grant;
+
+-- For the nodes' reports in the status, from schema version 9.
+SET @has_reports = (SELECT COUNT(*) FROM outbox_schema WHERE version = 9);
+SET @next_grant = IF(@has_reports, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_reports, 'GRANT SELECT, DELETE ON outbox_report TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_reports, 'GRANT SELECT ON outbox_node TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_reports, 'GRANT SHOW VIEW ON outbox_report TO outbox_application', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
 DEALLOCATE PREPARE next_grant;

@@ -85,6 +85,15 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- For the nodes' reports in the status.
+DO $$ BEGIN
+  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 9) THEN
+    GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay;
+    GRANT SELECT, DELETE ON outbox_report TO outbox_operator;
+    GRANT SELECT ON outbox_node TO outbox_operator;
+  END IF;
+END $$;
+
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
 -- outboxctl doctor checks each GRANT that begins a line, so these are not indented.

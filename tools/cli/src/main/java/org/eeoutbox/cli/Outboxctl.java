@@ -30,6 +30,7 @@ import picocli.CommandLine.TypeConversionException;
         versionProvider = Version.class,
         subcommands = {
             StatusCommand.class,
+            NodesCommand.class,
             DoctorCommand.class,
             InspectCommand.class,
             FindCommand.class,
@@ -48,6 +49,7 @@ import picocli.CommandLine.TypeConversionException;
             CatchUpCommand.class,
             PauseCommand.class,
             ResumeCommand.class,
+            ForgetCommand.class,
             RestartSequencesCommand.class,
             SchemaCommand.class
         },

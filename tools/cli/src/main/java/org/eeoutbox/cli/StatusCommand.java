@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.ChannelCounts;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
@@ -20,6 +21,7 @@ import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.OutboxInspection;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -44,7 +46,9 @@ final class StatusCommand extends BaseCommand {
         GapReport gaps = new GapReport(inspection.consumerGaps());
         if (isJson()) {
             JsonArrayBuilder channels = Json.createArrayBuilder();
-            overview.rows().forEach(row -> channels.add(json(row.status()).add("cause", row.cause())));
+            overview.rows()
+                    .forEach(row -> channels.add(
+                            json(row.status()).add("cause", row.cause()).add("shownState", row.shownState())));
             JsonArrayBuilder paused = Json.createArrayBuilder();
             pauses.forEach(pause -> paused.add(json(pause)));
             out().println(Json.createObjectBuilder()
@@ -70,7 +74,7 @@ final class StatusCommand extends BaseCommand {
                     "OLDEST PENDING",
                     "REASON"));
             overview.rows().stream()
-                    .map(each -> row(each.status()))
+                    .map(each -> row(each, overview))
                     .sorted(Comparator.comparing(row -> row.get(0)))
                     .forEach(rows::add);
             new TableReport(out()).table(rows);
@@ -87,7 +91,12 @@ final class StatusCommand extends BaseCommand {
             String subject = ParkingChannel.parse(name)
                     .map(parked -> parked.consumer() + " on " + parked.channel())
                     .orElse(name);
-            tell("For " + Texts.cell(subject, LONGEST_CELL) + ": " + row.command() + tableOptions());
+            EventInfo event = row.event();
+            String label = event == null
+                    ? "If " + subject + " was removed"
+                    : "For " + subject + ", " + event.type() + " of "
+                            + event.aggregate().type() + " " + event.plainAggregateId();
+            tell(Texts.cell(label, LONGEST_CELL) + ": " + row.command() + tableOptions());
         }
     }
 
@@ -101,17 +110,24 @@ final class StatusCommand extends BaseCommand {
         return OtherSchemas.namedOnFailure(source, names, () -> outbox.inspectAs("outboxctl"));
     }
 
-    /** A consumer's parked events stand under the channel that they came from. */
-    private static List<String> row(ChannelStatus channel) {
+    /** A consumer's parked events stand under the channel that they came from, and count for it too, as in the console. */
+    private static List<String> row(DiagnosedOverview.Row row, DiagnosedOverview overview) {
+        ChannelStatus channel = row.status();
+        ChannelCounts counts = ChannelCounts.of(
+                channel.name(),
+                overview.rows().stream()
+                        .map(DiagnosedOverview.Row::status)
+                        .filter(each -> each.equals(channel) || ParkingChannel.isOf(each.name(), channel.name()))
+                        .toList());
         Optional<ParkingChannel> parked = ParkingChannel.parse(channel.name());
         return Stream.of(
                         parked.map(ParkingChannel::channel).orElse(channel.name()),
                         parked.map(ParkingChannel::consumer).orElse(""),
-                        Names.of(channel.state()),
-                        channel.pending(),
-                        channel.waiting(),
-                        channel.quarantined(),
-                        channel.blocked(),
+                        row.shownState(),
+                        counts.pending(),
+                        counts.waiting(),
+                        counts.quarantined(),
+                        counts.blocked(),
                         channel.lag().toSeconds() + " s",
                         channel.reason())
                 .map(value -> Texts.cell(value.toString(), LONGEST_CELL))

@@ -56,6 +56,12 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                 about(channel.name()) + channel.reason(),
                                 "Once the cause is gone, run 'outboxctl resume' with --consumer."
                                         + " Until then, watch the broker's retention, or with on-failure=park the database's disk."));
+            } else if (row.onlyReported()) {
+                // A deployment's check may run while the application is stopped, or during a move to a broker.
+                findings.add(new Finding(
+                        Finding.Severity.ADVICE,
+                        about(channel.name()) + channel.reason(),
+                        "'outboxctl nodes' lists what each node reports."));
             } else if (blocksNothing(row)) {
                 findings.add(new Finding(
                         Finding.Severity.ADVICE,
@@ -121,7 +127,15 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         ChannelStatus channel = row.status();
         return channel.state() == ChannelStatus.State.DEGRADED
                 && channel.quarantined().value() + channel.blocked().value() == 0
-                && Stream.of(Cause.CALLS_HANG, Cause.CONSUMER_STOPPED, Cause.KEEPS_FAILING)
+                && Stream.of(
+                                Cause.CALLS_HANG,
+                                Cause.CONSUMER_STOPPED,
+                                Cause.KEEPS_FAILING,
+                                Cause.DESTINATIONS_DIFFER,
+                                Cause.NOT_RUNNING,
+                                Cause.NOT_RECEIVING,
+                                Cause.STALLED,
+                                Cause.BROKER_BACKLOG)
                         .anyMatch(cause -> cause.code().equals(row.cause()));
     }
 

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.eeoutbox.console.Queries.Channel;
 import org.eeoutbox.console.Queries.Channels;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.ChannelCounts;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.operations.ChannelStatus;
@@ -40,7 +40,6 @@ record Dashboard(
      *
      * @param own empty if this database does not publish the channel
      * @param counts with the consumers' parked events; empty if all events stay in a broker
-     * @param shownState the channel's state, or {@code DEGRADED} if that is OK while a consumer needs attention, since the counts include the consumers'
      * @param stalled whether its messages from a broker make no progress on this node
      * @param held whether the channel is stopped only because one of its consumers is paused
      * @param anyPaused whether one of its consumers is paused
@@ -48,9 +47,8 @@ record Dashboard(
     record Group(
             String channel,
             Optional<Channel> own,
-            Optional<Counts> counts,
+            Optional<ChannelCounts> counts,
             List<Row> rows,
-            State shownState,
             boolean stalled,
             boolean held,
             boolean anyPaused) {
@@ -92,24 +90,8 @@ record Dashboard(
     record Row(
             String consumer, Optional<Channel> own, boolean registered, boolean slow, Optional<ConsumerPause> pause) {}
 
-    record Counts(String name, Count pending, Count waiting, Count quarantined, Count blocked) {
-
-        static Counts of(String name, List<Channel> channels) {
-            return new Counts(
-                    name,
-                    sum(channels, ChannelStatus::pending),
-                    sum(channels, ChannelStatus::waiting),
-                    sum(channels, ChannelStatus::quarantined),
-                    sum(channels, ChannelStatus::blocked));
-        }
-
-        private static Count sum(List<Channel> channels, Function<ChannelStatus, Count> figure) {
-            List<Count> counts =
-                    channels.stream().map(Channel::status).map(figure).toList();
-            return new Count(
-                    counts.stream().mapToLong(Count::value).sum(),
-                    counts.stream().anyMatch(Count::capped));
-        }
+    private static ChannelCounts sum(String name, List<Channel> channels) {
+        return ChannelCounts.of(name, channels.stream().map(Channel::status).toList());
     }
 
     static Dashboard of(Channels overview) {
@@ -142,11 +124,7 @@ record Dashboard(
                                 && call.consumer().equals(consumer));
                 rows.add(new Row(consumer, parked, registered, slow, Optional.ofNullable(pauses.get(parking))));
             });
-            State shownState = own.map(each -> each.status().state()).orElse(State.OK);
-            if (shownState == State.OK && consumers.keySet().stream().anyMatch(troubled::contains)) {
-                shownState = State.DEGRADED;
-            }
-            Optional<Counts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(Counts.of(channel, counted));
+            Optional<ChannelCounts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(sum(channel, counted));
             boolean stopped = own.isPresent() && own.get().status().state() == State.PAUSED;
             boolean anyPaused = rows.stream().anyMatch(row -> row.pause().isPresent());
             groups.add(new Group(
@@ -154,7 +132,6 @@ record Dashboard(
                     own,
                     counts,
                     rows,
-                    shownState,
                     overview.stalledConsumers().stream()
                             .anyMatch(each -> each.channel().equals(channel)),
                     stopped && anyPaused && !overview.pausedChannels().contains(channel),
@@ -163,7 +140,7 @@ record Dashboard(
         groups.sort(Comparator.comparing(Group::urgency));
         return new Dashboard(
                 groups,
-                Counts.sum(overview.channels(), ChannelStatus::quarantined),
+                sum("", overview.channels()).quarantined(),
                 troubled.size(),
                 overview.pausedConsumers(),
                 longestOfEachConsumer(overview.slowCalls()));

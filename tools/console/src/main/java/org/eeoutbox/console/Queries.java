@@ -15,6 +15,7 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -49,10 +50,12 @@ record Queries(Backend backend) {
             List<StalledConsumer> stalledConsumers,
             List<SlowCall> slowCalls,
             List<IncomingSummary> incoming,
+            List<NodeSummary> nodes,
             Optional<List<StoreSummary>> stores) {}
 
     record Channel(
             ChannelStatus status,
+            String shownState,
             String cause,
             @Nullable UUID causeEvent,
             DiagnosedOverview.@Nullable Failing failing,
@@ -176,8 +179,9 @@ record Queries(Backend backend) {
                 overview.rows().stream()
                         .map(row -> new Channel(
                                 row.status(),
+                                row.shownState(),
                                 row.cause(),
-                                row.event(),
+                                row.event() == null ? null : row.event().id(),
                                 row.failing(),
                                 Optional.ofNullable(node.get(row.status().name()))))
                         .toList(),
@@ -188,6 +192,7 @@ record Queries(Backend backend) {
                 backend.relay.stalledConsumers(),
                 backend.relay.slowCalls(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
+                overview.nodes(),
                 StoreSummary.all(backend.relay));
     }
 

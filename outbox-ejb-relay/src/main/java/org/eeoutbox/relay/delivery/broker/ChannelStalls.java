@@ -92,6 +92,11 @@ public final class ChannelStalls {
         retries.remove(message);
     }
 
+    /** Whether the connector has stopped delivering messages. */
+    public boolean hasEnded() {
+        return endedAt != null;
+    }
+
     /** Records that the connector has stopped delivering messages. */
     void ended() {
         if (endedAt == null) {

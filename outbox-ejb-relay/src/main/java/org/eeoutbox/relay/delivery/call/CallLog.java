@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery.call;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.relay.RecoveryLog;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -12,6 +13,7 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.engine.FailureText;
+import org.eeoutbox.relay.engine.RedactedException;
 import org.jspecify.annotations.Nullable;
 
 /** Logs the failures and recoveries of one consumer. Thread-safe. */
@@ -49,7 +51,10 @@ final class CallLog {
                     failure.delay(),
                     reason);
         } else if (RepeatedFailures.isLogged(failures.add(call, cause))) {
-            log(ConsumerLog.FAILED, method, event, cause, consumer.name(), method, nameOf(event), call.channel());
+            // Each kind of exception has its own rate limit, so that one poison event does not hide the next one's
+            // trace.
+            String kind = method + FailureText.classes(cause) + FailureSummary.of(RedactedException.original(cause));
+            log(ConsumerLog.FAILED, kind, event, cause, consumer.name(), method, nameOf(event), call.channel());
             FailureText.hintOf(cause)
                     .ifPresent(hint -> log(
                             ConsumerLog.SLOW_CALL_FAILED,

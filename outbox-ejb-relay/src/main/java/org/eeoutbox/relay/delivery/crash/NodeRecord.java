@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.StopTask;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,6 @@ public final class NodeRecord {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.consumer");
     private static final Duration RENEWAL = Duration.ofSeconds(15);
-    private static final Duration STOP_WAIT = Duration.ofSeconds(2);
 
     /** The node's id. Its high bits identify the JVM, so that a row left by an earlier deployment in this JVM does not count as a crash. */
     final UUID id;
@@ -60,6 +60,10 @@ public final class NodeRecord {
         this.channels = channels;
         this.clock = nanoClock;
         this.dueAt = nanoClock.getAsLong();
+    }
+
+    public UUID id() {
+        return id;
     }
 
     private static long thisJvm() {
@@ -138,22 +142,13 @@ public final class NodeRecord {
         endings.put(call, clock.getAsLong() + delay.toNanos());
     }
 
-    /** Records a clean stop. An unavailable database must not delay that, and a stopping server may supply no thread. */
+    /** Records a clean stop. */
     public void stop() {
         stopped = true;
         CallJournal open = journal;
-        if (open == null) {
-            return;
+        if (open != null) {
+            StopTask.run(() -> remove(open));
         }
-        Thread remover = new Thread(() -> remove(open), "outbox-stop");
-        remover.setDaemon(true);
-        remover.start();
-        try {
-            remover.join(STOP_WAIT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        remover.interrupt();
     }
 
     private void remove(CallJournal open) {

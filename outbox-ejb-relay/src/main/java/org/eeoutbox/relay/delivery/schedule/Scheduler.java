@@ -107,7 +107,11 @@ public final class Scheduler {
 
     /** The calls that have outlasted {@code slow-after}. */
     public List<SlowCall> slowCalls() {
-        return describe(run -> run.exceeds(settings.slowAfter(), jobs.now()));
+        return callsLongerThan(settings.slowAfter());
+    }
+
+    public List<SlowCall> callsLongerThan(Duration time) {
+        return describe(run -> run.exceeds(time, jobs.now()));
     }
 
     private List<SlowCall> describe(Predicate<JobRun> which) {

@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.operations.audit;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -31,6 +32,10 @@ public final class ReleasedSentences {
 
     private static final Pattern GAP =
             Pattern.compile("(?s)OutboxOrderException: .*? " + BEFORE_PREDECESSOR + "(\\d{1,19})");
+
+    private static final Pattern EXCEPTION =
+            Pattern.compile("(?:^|: )[a-z][\\w.$]{0,300}[.$](\\p{Lu}\\w*(?:Exception|Error))\\b(?![.$]\\w)");
+    private static final Pattern SQL_STATE = Pattern.compile("SQL state ([0-9A-Z]{5})[],]");
 
     /** A consumer's method as an error names it, and the simple name of its class. */
     public record FailedMethod(String name, String className) {}
@@ -101,5 +106,16 @@ public final class ReleasedSentences {
     /** Whether an error begins with a consumer's name, as it does if no method was called. */
     public static boolean names(String error, String consumer) {
         return error.startsWith(consumer + ": ");
+    }
+
+    /** The simple names of the exceptions that an error prints, from the outermost. */
+    public static List<String> exceptions(String error) {
+        return EXCEPTION.matcher(error).results().map(match -> match.group(1)).toList();
+    }
+
+    /** The SQL state in a consumer's error. Releases before 10 store it only for an encrypted event. */
+    public static Optional<String> sqlState(String error) {
+        Matcher state = SQL_STATE.matcher(error);
+        return state.find() ? Optional.of(state.group(1)) : Optional.empty();
     }
 }

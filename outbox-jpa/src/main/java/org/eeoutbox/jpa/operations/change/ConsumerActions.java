@@ -15,12 +15,14 @@ import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable.Row;
+import org.eeoutbox.jpa.store.report.NodeReports;
+import org.eeoutbox.jpa.store.report.ReportTable;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Outcome;
 
-/** Pauses and resumes one consumer, and explains what follows. */
+/** Pauses, resumes or forgets one consumer, and explains what follows. */
 public record ConsumerActions(String channel, String consumer, Intent intent) {
 
     private static final int MAX_LISTED = 20;
@@ -39,6 +41,38 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
             Audit.write(session, verb + "-consumer", intent, Parking.channel(channel, consumer), outcome);
             return outcome;
         });
+    }
+
+    /** Removes a consumer that no longer runs from the nodes' reports. */
+    public Outcome forget(Operator operator) {
+        return operator.run("forget the consumer " + consumer, intent.dryRun(), session -> {
+            Outcome outcome = removeReports(session);
+            Audit.write(session, "forget-consumer", intent, Parking.channel(channel, consumer), outcome);
+            return outcome;
+        });
+    }
+
+    private Outcome removeReports(Session session) throws SQLException {
+        if (!session.hasVersion(ReportTable.SCHEMA_VERSION)) {
+            return new Outcome(false, Migrations.needs(ReportTable.SCHEMA_VERSION, "Forgetting a consumer"));
+        }
+        ReportTable table = new ReportTable(session.sql());
+        NodeReports reports = table.read();
+        String name = Parking.channel(channel, consumer);
+        String subject = "consumer '" + consumer + "' of the channel '" + channel + "'";
+        if (reports.latest(name).isEmpty()) {
+            return new Outcome(false, "No node's report has a " + subject + ". 'outboxctl nodes' lists the consumers.");
+        }
+        List<NodeReports.OnNode> running = reports.runningWith(name);
+        if (!running.isEmpty()) {
+            return new Outcome(
+                    false,
+                    "The " + subject + " still runs on "
+                            + running.get(0).node().report().name() + ". Remove it from that application first.");
+        }
+        table.forget(channel, consumer);
+        return new Outcome(
+                true, "The status no longer expects the " + subject + ". Its parked events and its inbox stay.");
     }
 
     private Outcome decide(Session session, boolean paused) throws SQLException {

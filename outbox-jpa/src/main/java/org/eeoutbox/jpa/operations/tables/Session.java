@@ -13,6 +13,8 @@ import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.report.NodeReports;
+import org.eeoutbox.jpa.store.report.ReportTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.ConsumerPause;
@@ -141,23 +143,32 @@ public final class Session {
      */
     public List<SubscriptionTable.Row> subscriptions() throws SQLException {
         if (subscriptions == null) {
-            subscriptions = hasVersion(SubscriptionTable.SCHEMA_VERSION) ? readSubscriptions() : List.of();
+            subscriptions = hasVersion(SubscriptionTable.SCHEMA_VERSION)
+                    ? unlessDenied(any -> new SubscriptionTable(sql).all(), List.of())
+                    : List.of();
         }
         return subscriptions;
     }
 
-    private List<SubscriptionTable.Row> readSubscriptions() throws SQLException {
+    /** The nodes' reports; none if the tables are too old, or if the roles have not been renewed since their migration. */
+    public NodeReports reports() throws SQLException {
+        return hasVersion(ReportTable.SCHEMA_VERSION)
+                ? unlessDenied(any -> new ReportTable(sql).read(), NodeReports.NONE)
+                : NodeReports.NONE;
+    }
+
+    private <T> T unlessDenied(Sql.Work<T> query, T otherwise) throws SQLException {
         Savepoint before = sql.connection().setSavepoint();
         try {
-            List<SubscriptionTable.Row> all = new SubscriptionTable(sql).all();
+            T result = query.in(sql);
             sql.connection().releaseSavepoint(before);
-            return all;
+            return result;
         } catch (SQLException e) {
             if (!SqlErrors.isDenied(e)) {
                 throw e;
             }
             sql.connection().rollback(before);
-            return List.of();
+            return otherwise;
         }
     }
 

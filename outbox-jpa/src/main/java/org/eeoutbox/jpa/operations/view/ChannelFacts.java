@@ -14,7 +14,7 @@ import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one channel's own rows show.
+ * What one channel's own rows show, and what nodes report about it.
  *
  * @param unclaimed the state if no relay claims the channel: unserved, paused or external
  * @param oldest the event that has been ready for longest, which is {@code lag}
@@ -28,15 +28,13 @@ record ChannelFacts(
         @Nullable EventInfo oldest,
         Duration lag,
         ChannelWaits waits,
-        @Nullable Events quarantine) {
+        @Nullable Events quarantine,
+        ReportedFacts reported) {
 
     static final String FIRST_CALL_FAILED = "first-call-failed";
 
     /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
     private static final Duration NOTICEABLE = Duration.ofSeconds(10);
-
-    /** A call of this length has not merely begun just before the end of its claim. */
-    private static final Duration LONG_CALL = Duration.ofSeconds(3);
 
     record Counts(Count pending, Count waiting, Count quarantined, Count blocked) {}
 
@@ -48,6 +46,12 @@ record ChannelFacts(
             @Nullable String reason) {}
 
     State state() {
+        State stored = stateOfEvents();
+        return stored == State.OK ? reported.state() : stored;
+    }
+
+    /** The state by the channel's stored events and running calls alone. */
+    State stateOfEvents() {
         if (unclaimed != null) {
             return unclaimed;
         }
@@ -70,9 +74,13 @@ record ChannelFacts(
         return waits.byKind().get(errorKind);
     }
 
+    /** A consumer's calls concern its channel's row only while that has reserved events. */
     CallReport calls() {
-        CallReport calls = waits.calls();
-        return calls == null ? CallReport.NONE : calls;
+        CallReport stored = waits.calls();
+        if (stored == null) {
+            return Copies.isCopy(name) ? reported.calls() : CallReport.NONE;
+        }
+        return reported.complete() && !reported.running().isEmpty() ? reported.calls() : stored;
     }
 
     boolean callsHang() {
@@ -89,7 +97,7 @@ record ChannelFacts(
     /** Each timeout starts a new call, so a hang can show only in the age of an event that no backlog has delayed. */
     private boolean hasLateEventInLongCall() {
         return !calls().expected()
-                && calls().elapsed().compareTo(LONG_CALL) >= 0
+                && calls().elapsed().compareTo(CallReport.LONG_CALL) >= 0
                 && lag.compareTo(NOTICEABLE) < 0
                 && age().compareTo(OverviewQuery.MAX_LAG) > 0;
     }
@@ -122,7 +130,7 @@ record ChannelFacts(
 
     /** Whether events are late and no failure explains that. Below a minute, any other trouble matters more. */
     boolean hasBacklog() {
-        if (oldest == null || lag.compareTo(NOTICEABLE) < 0 || state() == State.DEGRADED) {
+        if (oldest == null || lag.compareTo(NOTICEABLE) < 0 || stateOfEvents() == State.DEGRADED) {
             return false;
         }
         String kind = oldest.failure().map(EventInfo.Failure::kind).orElse("");

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.operations.view;
 
+import org.eeoutbox.internal.report.Reception;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOrderException;
@@ -31,7 +33,7 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
     }
 
     private boolean applies(Cause cause) {
-        State state = own.state();
+        State state = own.stateOfEvents();
         // It is too early to tell whether such a call hangs, or is merely slow.
         boolean undecided = state == State.OK && own.calls().elapsed().toSeconds() >= SLOW_SECONDS;
         return switch (cause) {
@@ -39,6 +41,11 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
             case PAUSED -> state == State.PAUSED;
             case EXTERNAL -> state == State.EXTERNAL;
             case CONSUMER_STOPPED -> own.calls().stopped() != null;
+            case DESTINATIONS_DIFFER -> own.reported().destinations().size() > 1;
+            case NOT_RUNNING -> own.reported().missing() != null;
+            case NOT_RECEIVING -> own.reported().notReceiving().isPresent();
+            case STALLED -> own.reported().isStalled();
+            case BROKER_BACKLOG -> own.reported().isBehind();
             case CALLS_HANG -> own.callsHang();
             case BACKLOG -> own.hasBacklog() && !undecided;
             case REQUESTED_WAIT -> events(cause) != null && (state == State.LAGGING || own.quarantine() == null);
@@ -80,7 +87,9 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
         if (events == null) {
             events = own.waiting(OutboxOrderException.class.getSimpleName());
         }
-        if (events == null && own.state() == State.DEGRADED && own.waits().failing() == null) {
+        if (events == null
+                && own.stateOfEvents() == State.DEGRADED
+                && own.waits().failing() == null) {
             events = own.quarantine();
         }
         return events != null
@@ -94,6 +103,19 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
         boolean starved = source().filter(channel -> channel.age().compareTo(OverviewQuery.MAX_LAG) > 0)
                 .isPresent();
         return own.state() == State.OK && starved ? State.LAGGING : own.state();
+    }
+
+    /** The state that people see. A channel's includes its consumers', and {@code ok} needs evidence. */
+    String shownState() {
+        State state = state() == State.OK && !troubledConsumers().isEmpty() ? State.DEGRADED : state();
+        return state == State.OK && lacksEvidence() ? "unknown" : state.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether this is a broker's consumer that no node is known to feed. The tables show a local consumer's backlog. */
+    boolean lacksEvidence() {
+        return subscription().filter(row -> !row.subscription().local()).isPresent()
+                && own.reported().nodesWith(Reception.RECEIVING).isEmpty()
+                && own.reported().nodesWith(Reception.LOCAL).isEmpty();
     }
 
     /** The channel and the consumer of a row of parked events. The row's name may be shortened, so reported names come first. */
@@ -130,7 +152,7 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
 
     List<String> troubledConsumers() {
         return all.values().stream()
-                .filter(Diagnosis::isTroubled)
+                .filter(other -> ParkingChannel.isOf(other.name(), own.name()) && isTroubled(other))
                 .flatMap(other -> new Diagnosis(other, all, consumers).parkedFor().stream())
                 .filter(parked -> parked.channel().equals(own.name()))
                 .map(ParkingChannel::consumer)

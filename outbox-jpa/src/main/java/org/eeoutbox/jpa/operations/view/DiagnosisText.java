@@ -4,9 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.log.ShellWord;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -22,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
 
+    /** Another producer's id may look like an option, or like the name of a file of arguments. */
+    private static final Pattern PLAIN_ID = Pattern.compile("\\w[\\w.:/-]{0,254}");
+
     String reason() {
         ChannelFacts own = row.own();
         return switch (cause) {
@@ -29,13 +37,17 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
             case PAUSED -> paused(requireNonNull(own.pause()));
             case EXTERNAL -> "An external reader publishes this channel.";
             case CONSUMER_STOPPED -> requireNonNull(own.calls().stopped());
+            case DESTINATIONS_DIFFER -> reported().destinationsDiffer();
+            case NOT_RUNNING -> reported().notRunning();
+            case NOT_RECEIVING -> reported().notReceiving();
+            case STALLED -> reported().stalled();
+            case BROKER_BACKLOG -> reported().behind();
             case CALLS_HANG -> hang();
             case TABLES_FAIL ->
                 "The outbox's tables keep failing for " + counted()
                         + ". Look for a database session that holds an inbox key, and end it.";
             case ORDER_GAP -> gap();
-            case CIRCUIT_OPEN ->
-                "Its circuit breaker is open, so failed events wait without using attempts. Restore the service that it calls, unless their errors blame the events.";
+            case CIRCUIT_OPEN -> circuitOpen();
             case BACKLOG -> LogText.of(own.age()) + " behind" + backlog();
             case KEEPS_FAILING -> keepsFailing();
             case UNKNOWN_TYPE ->
@@ -64,23 +76,49 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
                         + row.bypassedConsumer().orElseThrow().subscription().consumer()
                         + "' delivers the channel to its own consumers.";
             case SEE_CONSUMER -> seeConsumers(row.troubledConsumers());
-            case NONE ->
-                row.subscription().filter(each -> !each.subscription().local()).isPresent()
-                        ? "No parked event is late, blocked or quarantined. Events in the broker are not counted."
-                        : "No event is late, blocked or quarantined.";
+            case NONE -> row.lacksEvidence() ? reported().unknown() : reported().healthy();
         };
     }
 
-    /** A command that shows the cause's event, or previews its repair. Plain {@code find} already lists the quarantine. */
+    /** A command that shows the cause's event, or previews the next step. */
     @Nullable
-    String command() {
-        if (row.events(cause) == null || cause == Cause.QUARANTINED) {
+    String command(@Nullable String originalId) {
+        String consumer = row.parkedFor()
+                .map(parked -> " --consumer " + ShellWord.of(parked.consumer()))
+                .orElse("");
+        if (cause == Cause.NOT_RUNNING) {
+            return ShellWord.printable("outboxctl forget " + ShellWord.of(channel()) + consumer
+                    + " --reason 'removed on purpose' --dry-run");
+        }
+        if (row.events(cause) == null) {
             return null;
         }
+        boolean usable = originalId != null && PLAIN_ID.matcher(originalId).matches();
+        String event = usable
+                ? ShellWord.printable(originalId + consumer)
+                : events().example().id().toString();
         return cause == Cause.ORDER_GAP
-                ? "outboxctl repair " + events().example().id()
+                ? "outboxctl repair " + event
                         + " --set-header ce.previoussequence= --reason 'its predecessor is lost' --dry-run"
-                : "outboxctl show " + events().example().id();
+                : "outboxctl show " + event;
+    }
+
+    private ReportedText reported() {
+        return new ReportedText(row.own().reported(), channel(), row.own().now());
+    }
+
+    /** A bug opens the breaker just as an outage does, so the row names the exception and blames no service. */
+    private String circuitOpen() {
+        String failure = row.own()
+                .reported()
+                .failure()
+                .or(() -> summary(events()))
+                .or(() -> Optional.ofNullable(row.own().waits().commonestFailure())
+                        .flatMap(DiagnosisText::summary))
+                .map(known -> " with " + known.text())
+                .orElse("");
+        return "Its calls fail" + failure
+                + ", so its circuit breaker is open. Fix the cause; the events wait without using attempts.";
     }
 
     private static String paused(ChannelFacts.Pause pause) {
@@ -108,7 +146,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
         String times = events().failure().attempts() + " times so far. ";
         if (events().count() == 1) {
             return "1 event keeps failing" + exception(" with ") + ", " + times
-                    + "Fix the cause, or repair, skip or discard it.";
+                    + "Fix the cause, or repair or discard it.";
         }
         return counted() + " keep failing" + exception(", such as with ") + ", up to " + times
                 + "Fix the cause; they are retried automatically.";
@@ -121,21 +159,24 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
                 + event.aggregate().type() + " " + event.plainAggregateId()
                 + " is missing (order=reject). If it is lost, ";
         return gap + "repair the next event with an empty ce.previoussequence header"
-                + (event.state() == EventState.QUARANTINED ? ", and republish it." : ".");
+                + (event.state() == EventState.QUARANTINED ? ", and retry it." : ".");
     }
 
     private String quarantined(Count count) {
         return (count.value() == 1
                         ? "1 event is quarantined" + exception(" after ")
                         : count + " events are quarantined" + exception(", such as after "))
-                + ". Fix the cause and republish " + them() + ", or discard " + them() + ".";
+                + ". Fix the cause and retry " + them() + ", or repair or discard " + them() + ".";
     }
 
     /** The tables show calls only while one outlasts its claim, so their silence does not mean that nothing is delivered. */
     private String backlog() {
         String key = "outbox.consumer." + channel() + ".concurrency.";
-        String busiest = busiestHere != null ? busiestHere : row.own().calls().busiest();
         boolean parked = row.parkedFor().isPresent();
+        String busiest = busiestHere != null ? busiestHere : row.own().calls().busiest();
+        if (busiest == null && !parked) {
+            busiest = row.own().reported().busiest().orElse(null);
+        }
         if (busiest != null) {
             return ": its consumers are not keeping up, and '" + busiest + "' takes the most time. Raise " + key;
         }
@@ -153,6 +194,9 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
     private static String condition(ChannelFacts channel) {
         if (channel.state() == State.PAUSED) {
             return "paused";
+        }
+        if (channel.reported().destinations().size() > 1) {
+            return "published to different destinations";
         }
         return channel.isBehind() ? LogText.of(channel.age()) + " behind" : "holding events back";
     }
@@ -187,7 +231,22 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
     }
 
     private String exception(String preposition) {
-        String kind = events().failure().kind();
-        return ChannelWaits.isException(kind) ? preposition + kind : "";
+        return summary(events()).map(failure -> preposition + failure.text()).orElse("");
+    }
+
+    private static Optional<FailureSummary> summary(Events events) {
+        EventInfo.Failure failure = events.example().failure().orElse(null);
+        if (failure == null) {
+            return Optional.empty();
+        }
+        List<String> classes = new ArrayList<>(ReleasedSentences.exceptions(failure.error()));
+        if (ChannelWaits.isException(failure.kind())) {
+            classes.add(0, failure.kind());
+        }
+        classes.remove("CircuitOpenException");
+        return classes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(FailureSummary.of(
+                        classes, ReleasedSentences.sqlState(failure.error()).orElse(null)));
     }
 }

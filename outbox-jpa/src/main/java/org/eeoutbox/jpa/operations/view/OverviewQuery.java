@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.operations.view;
 
+import org.eeoutbox.internal.report.Reception;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventReader;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Scans;
@@ -28,6 +31,7 @@ import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -37,13 +41,17 @@ import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives each channel's state from the tables. Never reads history.
+ * Derives each channel's state from its events and the nodes' reports. Never reads history.
  *
  * @param stopped the channels that no relay claims because a consumer is paused
  * @param consumers those that nodes have reported
  */
 public record OverviewQuery(
-        Sql sql, Instant now, Map<String, ConsumerPause> stopped, List<SubscriptionTable.Row> consumers) {
+        Sql sql,
+        Instant now,
+        Map<String, ConsumerPause> stopped,
+        List<SubscriptionTable.Row> consumers,
+        NodeReports reports) {
 
     /** An older event is late. */
     public static final Duration MAX_LAG = Duration.ofMinutes(1);
@@ -79,24 +87,37 @@ public record OverviewQuery(
                 names.addAll(row.stoppedChannels());
             }
         }
+        reports.consumers().stream().filter(this::needsOwnRow).forEach(names::add);
         Map<String, ChannelFacts> facts = new TreeMap<>();
         for (String name : names) {
             facts.put(name, read(name, registered.get(name)));
         }
-        return new DiagnosedOverview(
-                now,
-                facts.values().stream()
-                        .map(own -> row(new Diagnosis(own, facts, consumers), busiest.get(own.name())))
-                        .toList());
+        List<DiagnosedOverview.Row> rows = new ArrayList<>();
+        for (ChannelFacts own : facts.values()) {
+            rows.add(row(new Diagnosis(own, facts, consumers), busiest.get(own.name())));
+        }
+        return new DiagnosedOverview(now, rows, reports.summaries());
     }
 
-    private static DiagnosedOverview.Row row(Diagnosis diagnosis, @Nullable String busiest) {
+    /** A broker's consumer that does not park has a row only while it is in trouble. */
+    private boolean needsOwnRow(String consumer) {
+        ReportedFacts facts = ReportedFacts.of(consumer, reports, consumers);
+        return reports.latest(consumer).orElseThrow().consumer().intake().reception() != Reception.LOCAL
+                && (facts.state() != State.OK
+                        || facts.calls().hangs()
+                        || facts.calls().stopped() != null);
+    }
+
+    private DiagnosedOverview.Row row(Diagnosis diagnosis, @Nullable String busiest) throws SQLException {
         ChannelFacts own = diagnosis.own();
         Counts counts = own.counts();
         Cause cause = diagnosis.cause();
         DiagnosisText text = new DiagnosisText(diagnosis, cause, busiest);
         Events events = diagnosis.events(cause);
         Events failing = own.waits().failing();
+        String originalId = events != null && Copies.isCopy(own.name())
+                ? new EventReader(sql).headers(events.example().id()).get(ParkingChannel.ORIGINAL_ID)
+                : null;
         return new DiagnosedOverview.Row(
                 new ChannelStatus(
                         own.name(),
@@ -108,9 +129,11 @@ public record OverviewQuery(
                         counts.blocked(),
                         Optional.ofNullable(own.oldest()),
                         own.lag()),
+                diagnosis.shownState(),
+                own.state() != own.stateOfEvents(),
                 cause.code(),
-                events == null ? null : events.example().id(),
-                text.command(),
+                events == null ? null : events.example(),
+                text.command(originalId),
                 failing == null
                         ? null
                         : new Failing(
@@ -136,7 +159,11 @@ public record OverviewQuery(
         ChannelWaits waits = ChannelWaits.NONE;
         if (registration == null) {
             boolean empty = pending.value() + waiting.value() + quarantined.value() == 0;
-            unclaimed = pause != null && empty ? State.PAUSED : State.UNSERVED;
+            if (empty && pause != null) {
+                unclaimed = State.PAUSED;
+            } else if (!empty || !reports.consumers().contains(channel)) {
+                unclaimed = State.UNSERVED;
+            }
         } else if (pause != null) {
             unclaimed = State.PAUSED;
         } else if (registration.external()) {
@@ -146,7 +173,17 @@ public record OverviewQuery(
         }
         Counts counts = new Counts(pending, waiting, quarantined, blocked);
         Events quarantine = quarantined.value() == 0 ? null : quarantine(channel, quarantined);
-        return new ChannelFacts(channel, now, unclaimed, pause, counts, oldest.orElse(null), lag, waits, quarantine);
+        return new ChannelFacts(
+                channel,
+                now,
+                unclaimed,
+                pause,
+                counts,
+                oldest.orElse(null),
+                lag,
+                waits,
+                quarantine,
+                ReportedFacts.of(channel, reports, consumers));
     }
 
     private @Nullable Events quarantine(String channel, Count count) throws SQLException {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.TimedSource;
@@ -20,6 +21,7 @@ import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.jpa.store.report.JdbcReportWriter;
 import org.eeoutbox.jpa.store.rollout.UnservedChannels;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
@@ -167,5 +169,11 @@ public class JdbcStore implements OperatedStore {
     @Override
     public long checkUnserved(Set<String> served, Duration validity) {
         return unserved.get().check(served, validity);
+    }
+
+    @Override
+    public Optional<ReportWriter> newReportWriter() {
+        return Optional.of(new JdbcReportWriter(
+                new SqlRunner(TimedSource.forRelay(relaySource()), schema::context), System::nanoTime));
     }
 }

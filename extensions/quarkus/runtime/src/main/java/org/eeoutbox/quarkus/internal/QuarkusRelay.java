@@ -28,9 +28,9 @@ public class QuarkusRelay {
     private final QuarkusDiscovery discovery;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-    /** Retention must not delay the heartbeat, so each has a thread. */
+    /** Retention and the report must not delay the heartbeat, so each has a thread. */
     private final ScheduledExecutorService timer =
-            Executors.newScheduledThreadPool(2, work -> thread(work, "outbox-timer"));
+            Executors.newScheduledThreadPool(3, work -> thread(work, "outbox-timer"));
 
     private volatile @Nullable Node node;
 

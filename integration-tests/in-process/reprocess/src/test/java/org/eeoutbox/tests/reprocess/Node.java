@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
@@ -43,6 +44,7 @@ final class Node implements Host, AutoCloseable {
     private final AtomicLong skippedNanos = new AtomicLong();
     private final Application application;
     private final ScheduledExecutorService heartbeat = Executors.newSingleThreadScheduledExecutor(this);
+    private final ScheduledExecutorService reports = Executors.newSingleThreadScheduledExecutor(this);
     private final DataSource source;
     private final ChannelExtension plan;
     private final org.eeoutbox.relay.node.Node node;
@@ -115,6 +117,17 @@ final class Node implements Host, AutoCloseable {
         ticks.incrementAndGet();
     }
 
+    /** From now on it writes its report, on a thread of its own as on a server. */
+    void startReports() {
+        var unused = reports.scheduleWithFixedDelay(node::report, 0, 100, TimeUnit.MILLISECONDS);
+    }
+
+    /** Lets a report's interval pass, and waits for the report. */
+    void report() {
+        advance(NodeReport.INTERVAL);
+        CompletableFuture.runAsync(node::report, reports).join();
+    }
+
     /** From now on it learns of a pause only if a delivery asks for it. */
     void stopHeartbeats() {
         beats = false;
@@ -163,6 +176,11 @@ final class Node implements Host, AutoCloseable {
         return message.acked();
     }
 
+    void endStream() {
+        subscribed.join();
+        subscriber.onError(new IllegalStateException("The client has failed."));
+    }
+
     private record Received(Envelope envelope, CompletableFuture<Void> acked)
             implements Message<Object>, Envelope.Carrier {
 
@@ -191,6 +209,7 @@ final class Node implements Host, AutoCloseable {
 
     @Override
     public void close() {
+        reports.shutdown();
         stop(Duration.ofSeconds(1));
     }
 

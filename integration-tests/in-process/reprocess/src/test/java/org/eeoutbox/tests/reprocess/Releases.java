@@ -26,6 +26,7 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.cli.Outboxctl;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.operations.OutboxInspection;
@@ -139,11 +140,15 @@ abstract class Releases {
 
         double unservedEvents() {
             check();
+            return gauge("outbox.unserved.events");
+        }
+
+        double gauge(String name) {
             return application
                     .beans()
                     .select(MeterRegistry.class)
                     .get()
-                    .get("outbox.unserved.events")
+                    .get(name)
                     .gauge()
                     .value();
         }
@@ -179,7 +184,7 @@ abstract class Releases {
         log.close();
         database.execute("DELETE FROM effect");
         for (String table :
-                "event waiting quarantine blocked audit published inbox inbox_sequence aggregate consumer subscription rollout served shard channel"
+                "event waiting quarantine blocked audit published inbox inbox_sequence aggregate consumer subscription rollout served report shard channel"
                         .split(" ", -1)) {
             database.execute("DELETE FROM outbox_" + table);
         }
@@ -210,7 +215,8 @@ abstract class Releases {
         List<Class<?>> all = new ArrayList<>(List.of(Shop.Orders.class, Shop.Emitters.class, Metrics.class));
         all.addAll(List.of(beans));
         Application application = new Application(database.nodes, Map.copyOf(settings), all);
-        boolean subscribes = settings.containsValue(KAFKA);
+        boolean subscribes = settings.containsValue(KAFKA)
+                && settings.keySet().stream().anyMatch(key -> key.startsWith("mp.messaging.incoming."));
         Release release =
                 new Release(application, new Node(application, database.nodes.source(), subscribes, new Link()));
         running.add(release);
@@ -229,6 +235,17 @@ abstract class Releases {
         release.node().stopHeartbeats();
         release.node().close();
         release.application().close();
+    }
+
+    DiagnosedOverview overview() {
+        return DiagnosedOverview.read(inspection, Map.of());
+    }
+
+    DiagnosedOverview.Row row(String name) {
+        return overview().rows().stream()
+                .filter(row -> row.status().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No row for " + name));
     }
 
     List<String> logged(String id) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.TransactionalException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,9 +21,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Idempotent;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Row;
@@ -44,6 +49,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brings about each cause of the status on a running node, and follows the row's advice until every row is healthy. */
 @NullMarked
@@ -54,6 +60,7 @@ class StatusAdviceIT extends Releases {
 
     private final Postgres postgres = Postgres.builder().fsync(false).start();
     private final AtomicInteger calls = new AtomicInteger();
+    private final BrokerIncidents broker = new BrokerIncidents(this);
     private CompletableFuture<Void> service;
     private Release release;
     private Connection otherSession;
@@ -104,7 +111,7 @@ class StatusAdviceIT extends Releases {
                         Cause.ORDER_GAP,
                         BILLING,
                         this::quarantineAfterGap,
-                        "repair .*, and republish it",
+                        "repair .*, and retry it",
                         this::repairAndRepublish),
                 incident(
                         Cause.ORDER_GAP,
@@ -115,9 +122,63 @@ class StatusAdviceIT extends Releases {
                 incident(
                         Cause.CIRCUIT_OPEN,
                         BILLING,
-                        () -> fail(8, new IllegalStateException()),
-                        "Restore the service",
+                        () -> fail(400, new NullPointerException()),
+                        "Its calls fail with NullPointerException, .* Fix the cause",
                         this::restoreService),
+                incident(
+                        Cause.KEEPS_FAILING,
+                        BILLING,
+                        this::storeALongValue,
+                        "^1 event keeps failing with SQL error 22001 \\(value too long for its column\\), \\d+ times so far. Fix the cause, or repair or discard it.$",
+                        this::widenTheColumn),
+                incident(
+                        Cause.NOT_RUNNING,
+                        BILLING,
+                        broker::stopTheService,
+                        "No node runs this consumer: the last one, \\d+@.*, stopped .* ago. Start its application",
+                        broker::start),
+                incident(
+                        Cause.NOT_RUNNING,
+                        BILLING,
+                        broker::killTheService,
+                        "was last seen 20 min ago. Start its application",
+                        broker::start),
+                incident(
+                        Cause.NOT_RUNNING,
+                        BILLING,
+                        broker::stopTheService,
+                        "or forget a removed consumer",
+                        () -> paste(requireNonNull(shown.command()).replace(" --dry-run", ""))),
+                incident(
+                        Cause.NOT_RECEIVING,
+                        BILLING,
+                        broker::endTheStream,
+                        "does not receive from the broker. Fix the cause that its log names",
+                        broker::restartAsTheLogAdvises),
+                incident(
+                        Cause.STALLED,
+                        BILLING,
+                        broker::failWithoutParking,
+                        "retried for [\\d.]+ min after IllegalStateException, .* Fix the cause",
+                        this::restoreService),
+                incident(
+                        Cause.CALLS_HANG,
+                        BILLING,
+                        () -> broker.hangWithoutParking(service),
+                        "Billing.placed has been running",
+                        this::restoreService),
+                incident(
+                        Cause.BROKER_BACKLOG,
+                        BILLING,
+                        broker::fallBehind,
+                        "1 h behind the broker; 'billing' takes the most time. .* raise outbox.consumer.orders.concurrency",
+                        broker::raiseConcurrency),
+                incident(
+                        Cause.DESTINATIONS_DIFFER,
+                        ORDERS,
+                        broker::joinWithoutAConnector,
+                        "kafka:orders on \\d+@.*, local on \\d+@.*. Stop the wrong node",
+                        broker::stopTheWrongNode),
                 incident(
                         Cause.BACKLOG,
                         ORDERS,
@@ -152,7 +213,7 @@ class StatusAdviceIT extends Releases {
                         Cause.QUARANTINED,
                         BILLING,
                         this::quarantine,
-                        "Fix the cause and republish it",
+                        "Fix the cause and retry it",
                         this::restoreAndRepublish),
                 incident(
                         Cause.NOT_ROLLED_OUT,
@@ -221,6 +282,40 @@ class StatusAdviceIT extends Releases {
                 .doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherExceptionIsLoggedAtOnce(boolean encrypted) {
+        settings.put("outbox.attempts.min-delay", "1h");
+        settings.put("outbox.attempts.max-delay", "1h");
+        release = deploy(Shop.Placed.class, Shop.Paid.class, Poisoned.class);
+        for (String order : List.of("null", "text")) {
+            release.fire(List.of(encrypted ? new Shop.Paid(order, "card") : new Shop.Placed(order, 1)));
+        }
+
+        eventually().until(() -> row(BILLING).status().waiting().value() == 2);
+
+        assertThat(logged("OUTBOX-323")).hasSize(2);
+    }
+
+    @ApplicationScoped
+    static class Poisoned {
+        @Incoming("orders")
+        @Idempotent("billing")
+        void placed(Shop.Placed event) {
+            throw failure(event.order());
+        }
+
+        @Incoming("orders")
+        @Idempotent("billing")
+        void paid(Shop.Paid event) {
+            throw failure(event.order());
+        }
+
+        private static RuntimeException failure(String order) {
+            return order.equals("null") ? new NullPointerException() : new NumberFormatException();
+        }
+    }
+
     /** WrongStoreIT follows the advice for a wrong store. No release writes a newer format yet, and the other three advise nothing. */
     @Test
     void theTableHasEveryCause() {
@@ -243,7 +338,7 @@ class StatusAdviceIT extends Releases {
         }
         service = new CompletableFuture<>();
         otherSession = postgres.dataSource().getConnection();
-        settings.put("outbox.defaults", "2");
+        settings.put("outbox.defaults", Setting.DEFAULTS.max());
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         settings.put("outbox.attempts.max", "1000");
         settings.put("outbox.attempts.min-delay", "20ms");
@@ -263,6 +358,7 @@ class StatusAdviceIT extends Releases {
 
     private void start() {
         release = deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class, Shop.Shipping.class);
+        release.node().startReports();
         eventually()
                 .untilAsserted(() -> assertThat(inspection.consumersByChannel()).containsKey(ORDERS));
     }
@@ -403,6 +499,7 @@ class StatusAdviceIT extends Releases {
         Node node = new Node(application, database.nodes.source(), /* subscribes= */ true, new Link());
         subscriber = new Release(application, node);
         node.startHeartbeats();
+        node.startReports();
         for (int sequence : List.of(1, 3)) {
             for (int order = 0; order < orders; order++) {
                 assertThat(node.receive(message(order, sequence))).succeedsWithin(Duration.ofMinutes(1));
@@ -450,7 +547,7 @@ class StatusAdviceIT extends Releases {
     private void repairAndRepublish() throws Exception {
         paste(requireNonNull(shown.command()));
         repair();
-        operations().republish(requireNonNull(shown.event()), Deployed.WHY);
+        retryShownEvent();
     }
 
     private void fail(int orders, RuntimeException failure) {
@@ -459,6 +556,24 @@ class StatusAdviceIT extends Releases {
         };
         start();
         fire(orders, 0);
+    }
+
+    /** The exception is wrapped as by a flush at the commit. */
+    private void storeALongValue() {
+        Shop.billing = event -> {
+            try {
+                Shop.effect("secret".repeat(50));
+            } catch (IllegalStateException e) {
+                throw new TransactionalException("rolled back", e.getCause());
+            }
+        };
+        start();
+        fire(1, 0);
+    }
+
+    private void widenTheColumn() throws Exception {
+        assertThat(shown.event().failure().orElseThrow().kind()).isEqualTo("TransactionalException");
+        database.execute("ALTER TABLE effect ALTER COLUMN name TYPE varchar(300)");
     }
 
     private void failWithLongDelay() {
@@ -476,10 +591,20 @@ class StatusAdviceIT extends Releases {
         paste("outboxctl retry --consumer billing --reason OPS-17");
     }
 
-    /** The command is the runbook's. */
     private void restoreAndRepublish() throws Exception {
         restoreService();
-        paste("outboxctl republish --channel orders --include-parked --reason OPS-17 --yes");
+        shown = row(BILLING);
+        String logged = database.strings("SELECT id FROM outbox_published").get(0);
+        assertThat(paste("outboxctl status"))
+                .containsPattern("orders +degraded +0 +0 +1 +1 ")
+                .contains("order.placed of order 0: outboxctl show " + logged + " --consumer billing")
+                .doesNotContain(shown.event().id().toString());
+        assertThat(paste(shown.command())).contains("no such product");
+        retryShownEvent();
+    }
+
+    private void retryShownEvent() throws Exception {
+        paste("outboxctl retry " + requireNonNull(shown.command()).split(" ", -1)[2] + " --reason OPS-17");
     }
 
     private void fireUnknownType() {
@@ -495,13 +620,6 @@ class StatusAdviceIT extends Releases {
         settings.put("outbox.channel.orders.rollout", "0");
         start();
         fire(1, 0);
-    }
-
-    private Row row(String name) {
-        return DiagnosedOverview.read(inspection, Map.of()).rows().stream()
-                .filter(row -> row.status().name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("No row for " + name));
     }
 
     private OutboxOperations operations() {

@@ -1,0 +1,195 @@
+package org.eeoutbox.tests.reprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.eeoutbox.bench.modulith.Placed;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.log.Release;
+import org.eeoutbox.internal.operations.NodeSummary;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.tests.production.app.Billing;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The nodes' reports raise no false alarm, and delivery does not depend on them. Runs under the production roles. */
+abstract class NodeReportsContract extends Releases {
+
+    private static final String BILLING = "orders@billing";
+    private static final String MAILER = "orders@mailer";
+
+    @BeforeEach
+    void configure() throws SQLException {
+        database.execute("DELETE FROM outbox_node");
+        settings.put("outbox.defaults", Setting.DEFAULTS.max());
+        settings.put("mp.messaging.connector.smallrye-kafka.group.id", "shop");
+        useBroker(Deployed.Source.LOOPBACK);
+    }
+
+    @Test
+    void aRollingReleaseThatRemovesAConsumerRaisesNoAlarm() {
+        Release old = reporting(Placed.class, Billing.class, Mailer.class);
+        assertNoAlarm();
+        Release next = reporting(Placed.class, Billing.class);
+        assertNoAlarm();
+
+        stop(old);
+
+        assertNoAlarm();
+        assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("running", "stopped");
+        stop(next);
+        assertThat(row(BILLING).cause()).isEqualTo("not-running");
+        assertThat(row(MAILER).status().state()).isEqualTo(State.OK);
+    }
+
+    @Test
+    void aRunningProducerDoesNotHideItsStoppedConsumerAndDoctorOnlyAdvises() throws Exception {
+        stop(reporting(Placed.class, Billing.class));
+        settings.keySet().removeIf(key -> key.startsWith("mp.messaging.incoming"));
+        deploy(Placed.class).node().report();
+
+        assertThat(row(BILLING).status().state()).isEqualTo(State.UNSERVED);
+        assertThat(row("orders").shownState()).isEqualTo("degraded");
+        assertThat(paste("outboxctl nodes"))
+                .containsPattern("running .* publishes orders to kafka:orders")
+                .contains("stopped", "runs billing on orders");
+        assertThat(paste("outboxctl doctor | grep 'No node runs'")).containsIgnoringCase("advice");
+    }
+
+    @Test
+    void aConsumerIsOkOnlyWithEvidence() {
+        Release release = reporting(Placed.class, Billing.class);
+        assertThat(row(BILLING).shownState()).isEqualTo("unknown");
+
+        release.receive(UUID.randomUUID()).join();
+        release.node().report();
+
+        assertThat(row(BILLING).shownState()).isEqualTo("ok");
+        assertThat(row(BILLING).status().reason()).startsWith("Receiving on 1 node.");
+    }
+
+    @Test
+    void besideANodeThatDoesNotReportTheStateIsUnknown() throws SQLException {
+        Release older = deploy(Placed.class, Billing.class);
+
+        stop(reporting(Placed.class, Billing.class));
+
+        assertNoAlarm();
+        assertThat(row(BILLING).shownState()).isEqualTo("unknown");
+        assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("unreported", "stopped");
+        // Long after a rollback, the last report no longer says when the consumer stopped.
+        database.execute("UPDATE outbox_report SET seen_at = seen_at - INTERVAL '1' DAY");
+        stop(older);
+        assertNoAlarm();
+    }
+
+    @Test
+    void onSchemaEightTheStateIsUnknownAndReportsBeginWithTheMigration() throws SQLException {
+        database.execute("DELETE FROM outbox_schema WHERE version = 9", "ALTER TABLE outbox_report RENAME TO later");
+        Release release;
+        try {
+            release = reporting(Placed.class, Billing.class);
+            assertDelivers(release);
+            assertNoAlarm();
+            assertThat(row(BILLING).shownState()).isEqualTo("unknown");
+        } finally {
+            database.execute(
+                    "ALTER TABLE later RENAME TO outbox_report", "INSERT INTO outbox_schema (version) VALUES (9)");
+        }
+
+        release.node().report();
+
+        assertThat(row(BILLING).shownState()).isEqualTo("ok");
+    }
+
+    @Test
+    void aNodeThatMayNoLongerReportDeliversAndIsNotTakenForDead() throws SQLException {
+        Release release = reporting(Placed.class, Billing.class);
+        database.execute(
+                "REVOKE INSERT, UPDATE ON outbox_report FROM outbox_relay",
+                "UPDATE outbox_report SET seen_at = seen_at - INTERVAL '1' HOUR",
+                "UPDATE outbox_subscription SET seen_at = seen_at - INTERVAL '1' HOUR");
+        try {
+            release.node().report();
+            assertDelivers(release);
+            assertNoAlarm();
+            assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("unreported");
+        } finally {
+            database.execute("GRANT INSERT, UPDATE ON outbox_report TO outbox_relay");
+        }
+    }
+
+    @Test
+    void lockedReportsHoldUpNeitherDeliveryNorTheStop() throws SQLException {
+        Release release = reporting(Placed.class, Billing.class);
+        try (Connection session = database.operator.getConnection()) {
+            session.setAutoCommit(false);
+            Sql.verbatim(session).update("DELETE FROM outbox_report");
+            release.node().advance(NodeReport.INTERVAL);
+            release.node().startReports();
+
+            assertDelivers(release);
+            stop(release);
+        }
+    }
+
+    @Test
+    void anOperatorWithTheOldRoleStillGetsTheStatus() throws SQLException {
+        stop(reporting(Placed.class, Billing.class));
+        database.execute("REVOKE SELECT ON outbox_node FROM outbox_operator");
+        try {
+            assertNoAlarm();
+            assertThat(row(BILLING).shownState()).isEqualTo("unknown");
+        } finally {
+            database.execute("GRANT SELECT ON outbox_node TO outbox_operator");
+        }
+    }
+
+    @Test
+    void onlyAConsumerThatIsGoneCanBeForgotten() {
+        OutboxOperations operations = new OperationsDatabase(database.operator, database.schema).as("olga");
+        Release release = reporting(Placed.class, Billing.class, Mailer.class);
+        assertThat(operations.forgetConsumer("orders", "billing", Deployed.WHY).explanation())
+                .contains("still runs on");
+        stop(release);
+        assertThat(operations.forgetConsumer("orders", "biling", Deployed.WHY).done())
+                .isFalse();
+        assertThat(operations
+                        .forgetConsumer("orders", "mailer", Deployed.WHY.asDryRun())
+                        .done())
+                .isTrue();
+
+        assertThat(operations.forgetConsumer("orders", "billing", Deployed.WHY).done())
+                .isTrue();
+
+        assertThat(row(BILLING).status().state()).isEqualTo(State.OK);
+        assertThat(row(MAILER).cause()).isEqualTo("not-running");
+    }
+
+    private Release reporting(Class<?>... beans) {
+        Release release = deploy(beans);
+        release.node().report();
+        Deployed.eventually(
+                () -> !database.strings("SELECT consumer FROM outbox_consumer").isEmpty());
+        return release;
+    }
+
+    private void assertDelivers(Release release) throws SQLException {
+        release.fire(List.of(new Placed("1"), new Placed("2")));
+        assertThat(effects("billing")).containsExactlyInAnyOrder("billing 1", "billing 2");
+    }
+
+    private void assertNoAlarm() {
+        assertThat(overview().rows())
+                .isNotEmpty()
+                .allMatch(row -> row.status().state() == State.OK && row.cause().equals("none"));
+        assertThat(logged("OUTBOX-229")).isEmpty();
+    }
+}

@@ -1,0 +1,24 @@
+package org.eeoutbox.internal.report;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What one run of a node knows and the events' tables do not.
+ *
+ * @param id new for each run
+ * @param name the process and its host, such as {@code 4711@shop-1}
+ * @param destinations for each relayed channel, {@code local} or the kind of broker with its topic or queue. Addresses are left
+ *     out, since they may have credentials and may differ between sound nodes
+ * @param consumers in a fixed order
+ */
+public record NodeReport(UUID id, String name, Map<String, String> destinations, List<ConsumerReport> consumers) {
+
+    /** How often a node renews its report. */
+    public static final Duration INTERVAL = Duration.ofSeconds(15);
+
+    /** How long a report shows that its node runs. Two renewals in a row may fail. */
+    public static final Duration VALIDITY = Duration.ofMinutes(1);
+}

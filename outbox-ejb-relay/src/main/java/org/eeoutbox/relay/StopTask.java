@@ -1,0 +1,26 @@
+package org.eeoutbox.relay;
+
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs a node's last write. An unavailable database must not delay the stop, and a stopping server may supply no thread. */
+@NullMarked
+public final class StopTask {
+
+    private static final Duration WAIT = Duration.ofSeconds(2);
+
+    private StopTask() {}
+
+    /** Runs work on a thread of its own, and interrupts it after two seconds. */
+    public static void run(Runnable work) {
+        Thread thread = new Thread(work, "outbox-stop");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            thread.join(WAIT.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,56 @@
+package org.eeoutbox.relay.node;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.relay.channel.ChannelDeployment;
+import org.eeoutbox.relay.delivery.ConsumerReports;
+import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.jspecify.annotations.Nullable;
+
+/** Assembles a node's report from its plan, its connectors and its consumers. Thread-safe. */
+final class ReportSource implements Supplier<NodeReport> {
+
+    private final UUID id;
+    private final Map<String, String> destinations = new TreeMap<>();
+    private final @Nullable ConsumerReports consumers;
+    private final ReceiverWatch receivers;
+    private volatile @Nullable String name;
+
+    ReportSource(ChannelDeployment plan, @Nullable DeliveryEngine delivery, ReceiverWatch receivers) {
+        this.id = delivery == null ? UUID.randomUUID() : delivery.nodeId();
+        this.consumers = delivery == null ? null : delivery.reports();
+        this.receivers = receivers;
+        for (String channel : plan.channels()) {
+            if (ParkingChannel.parse(channel).isEmpty()) {
+                destinations.put(
+                        channel,
+                        plan.bound(channel)
+                                .map(BoundChannel::describeDestination)
+                                .orElse("local"));
+            }
+        }
+    }
+
+    @Override
+    public NodeReport get() {
+        return new NodeReport(
+                id, name(), destinations, consumers == null ? List.of() : consumers.read(receivers.statuses()));
+    }
+
+    /** The JVM may ask a name server for its host's name, so this is done once, and not during the deployment. */
+    private String name() {
+        String known = name;
+        if (known == null) {
+            known = ManagementFactory.getRuntimeMXBean().getName();
+            name = known;
+        }
+        return known;
+    }
+}

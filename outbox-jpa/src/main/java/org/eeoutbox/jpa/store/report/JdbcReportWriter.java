@@ -1,0 +1,107 @@
+package org.eeoutbox.jpa.store.report;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.ReportWriter;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.Migrations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a node's report. An unchanged one takes two statements, whatever the number of channels: one renews it, and one looks for
+ * conflicts. Not thread-safe.
+ */
+public final class JdbcReportWriter implements ReportWriter {
+
+    /** A locked table must not keep a connection from delivery for long. */
+    private static final int TIMEOUT_SECONDS = 2;
+
+    private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
+
+    private record Written(NodeReport report, Instant startedAt, int rows) {}
+
+    private final SqlRunner runner;
+    private final LongSupplier clock;
+    private @Nullable Written written;
+    private long cleanupAt;
+
+    public JdbcReportWriter(SqlRunner runner, LongSupplier nanoClock) {
+        this.runner = runner;
+        this.clock = nanoClock;
+        this.cleanupAt = nanoClock.getAsLong();
+    }
+
+    @Override
+    public List<Conflict> write(NodeReport report) {
+        try {
+            if (written == null && !runner.read(sql -> Migrations.has(sql, ReportTable.SCHEMA_VERSION))) {
+                return List.of();
+            }
+            Optional<List<Conflict>> renewed = renewIfUnchanged(report);
+            List<Conflict> conflicts = renewed.isPresent() ? renewed.get() : replace(report);
+            cleanUpIfDue();
+            return conflicts;
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Rows are missing if an operator or another node has removed them while this node was silent. */
+    private Optional<List<Conflict>> renewIfUnchanged(NodeReport report) throws SQLException {
+        Written last = written;
+        if (last == null || !last.report().equals(report)) {
+            return Optional.empty();
+        }
+        return runner.read(sql ->
+                sql.connection().getAutoCommit() && table(sql).touch(report.id(), false) == last.rows()
+                        ? Optional.of(table(sql).conflictsOf(report.id()))
+                        : Optional.empty());
+    }
+
+    private List<Conflict> replace(NodeReport report) throws SQLException {
+        Instant startedAt = written == null ? runner.read(Sql::now) : written.startedAt();
+        // If the commit's outcome is unknown, no number of rows matches, and the next report replaces them again.
+        written = new Written(report, startedAt, -1);
+        written = new Written(report, startedAt, runner.commit(sql -> table(sql).replace(report, startedAt)));
+        return runner.read(sql -> table(sql).conflictsOf(report.id()));
+    }
+
+    private void cleanUpIfDue() throws SQLException {
+        long now = clock.getAsLong();
+        if (now - cleanupAt >= 0) {
+            cleanupAt = now + CLEANUP_INTERVAL.toNanos();
+            runner.commit(sql -> {
+                table(sql).remove(table(sql).read().obsolete());
+                return true;
+            });
+        }
+    }
+
+    @Override
+    public void stopped() {
+        Written last = written;
+        try {
+            if (last != null) {
+                runner.commit(sql -> table(sql).touch(last.report().id(), true));
+            }
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    private static ReportTable table(Sql sql) {
+        return new ReportTable(sql.withTimeout(TIMEOUT_SECONDS));
+    }
+
+    private static OutboxStoreException failed(SQLException cause) {
+        return new OutboxStoreException("Cannot write this node's report" + SqlErrors.describe(cause), cause);
+    }
+}

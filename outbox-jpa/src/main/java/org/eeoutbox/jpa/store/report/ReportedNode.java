@@ -1,0 +1,12 @@
+package org.eeoutbox.jpa.store.report;
+
+import java.time.Instant;
+import org.eeoutbox.internal.report.NodeReport;
+
+/** A node's last report. Its times are by the database's clock. */
+public record ReportedNode(NodeReport report, Instant startedAt, Instant seenAt, boolean stopped) {
+
+    public boolean isRunning(Instant now) {
+        return !stopped && seenAt.isAfter(now.minus(NodeReport.VALIDITY));
+    }
+}

@@ -1,0 +1,110 @@
+package org.eeoutbox.cli;
+
+import jakarta.json.Json;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.operations.NodeSummary;
+import org.eeoutbox.operations.OutboxInspection;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Lists the nodes by their reports. */
+@NullMarked
+@Command(
+        name = "nodes",
+        description = "List the nodes, with what each publishes and consumes.",
+        usageHelpAutoWidth = true)
+final class NodesCommand extends BaseCommand {
+
+    private static final int LONGEST_CELL = 600;
+
+    @Mixin
+    private final DatabaseOptions database = new DatabaseOptions();
+
+    @Override
+    public Integer call() {
+        OutboxInspection inspection =
+                StatusCommand.inspection(database.dataSource(environment(), false), checkedNames());
+        List<NodeSummary> nodes = DiagnosedOverview.read(inspection, Map.of()).nodes();
+        if (isJson()) {
+            JsonArrayBuilder all = Json.createArrayBuilder();
+            nodes.forEach(node -> all.add(json(node)));
+            out().println(Json.createObjectBuilder().add("nodes", all).build());
+        } else if (nodes.isEmpty()) {
+            out().println(
+                            "No node reports here. Nodes of release 10 or later report to the default store, if it has schema version 9"
+                                    + " and its roles; 'outboxctl doctor' checks both.");
+        } else {
+            List<List<String>> rows = new ArrayList<>();
+            rows.add(List.of("NODE", "STATE", "STARTED", "LAST SEEN", "WORK"));
+            nodes.forEach(node -> addRows(node, rows));
+            new TableReport(out()).table(rows);
+        }
+        return 0;
+    }
+
+    private static void addRows(NodeSummary node, List<List<String>> rows) {
+        List<String> work = new ArrayList<>();
+        node.publishes().forEach(each -> work.add("publishes " + each.channel() + " to " + each.destination()));
+        for (NodeSummary.Consumes each : node.consumes()) {
+            work.add("runs " + each.consumer() + " on " + each.channel()
+                    + (each.reception() == null ? "" : ": " + each.reception())
+                    + (each.lagRecords() == null ? "" : ", lag " + each.lagRecords()));
+        }
+        if (work.isEmpty()) {
+            work.add("unknown: it is of an older release, or cannot write its report");
+        }
+        work.replaceAll(line -> Texts.cell(line, LONGEST_CELL));
+        rows.add(List.of(
+                Texts.cell(node.name(), LONGEST_CELL),
+                node.state(),
+                time(node.startedAt()),
+                time(node.seenAt()),
+                work.get(0)));
+        work.stream().skip(1).forEach(line -> rows.add(List.of("", "", "", "", line)));
+    }
+
+    private static String time(@Nullable Instant time) {
+        return time == null ? "" : time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static JsonObjectBuilder json(NodeSummary node) {
+        JsonArrayBuilder publishes = Json.createArrayBuilder();
+        for (NodeSummary.Publishes each : node.publishes()) {
+            publishes.add(
+                    Json.createObjectBuilder().add("channel", each.channel()).add("destination", each.destination()));
+        }
+        JsonArrayBuilder consumes = Json.createArrayBuilder();
+        for (NodeSummary.Consumes each : node.consumes()) {
+            consumes.add(Json.createObjectBuilder()
+                    .add("channel", each.channel())
+                    .add("consumer", each.consumer())
+                    .add("reception", text(each.reception()))
+                    .add(
+                            "lagRecords",
+                            each.lagRecords() == null
+                                    ? JsonValue.NULL
+                                    : Json.createValue(each.lagRecords().longValue())));
+        }
+        return Json.createObjectBuilder()
+                .add("name", node.name())
+                .add("state", node.state())
+                .add("startedAt", text(node.startedAt()))
+                .add("seenAt", text(node.seenAt()))
+                .add("publishes", publishes)
+                .add("consumes", consumes);
+    }
+
+    private static JsonValue text(@Nullable Object value) {
+        return value == null ? JsonValue.NULL : Json.createValue(value.toString());
+    }
+}
