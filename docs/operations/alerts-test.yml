@@ -288,3 +288,39 @@ tests:
               summary: "orders@billing has events that keep failing, and are still retried. 'outboxctl find' names them."
               runbook_url: "docs/operations/runbook.md#poison-event"
       - {eval_time: 31m, alertname: OutboxEventKeepsFailing}
+  - name: a stopped service is reported within ten minutes, until it runs again; a release that removes a consumer is not
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_paused{job="pods", instance="a", channel="orders", consumer="billing"}', values: '0x10'}
+      - {series: 'outbox_consumer_paused{job="pods", instance="b", channel="orders", consumer="billing"}', values: '_x30 0x10'}
+      # A new pod lacks the mailer.
+      - {series: 'outbox_consumer_paused{job="pods", instance="c", channel="orders", consumer="mailer"}', values: '0x5 stale'}
+      - {series: 'outbox_consumer_paused{job="pods", instance="c", channel="orders", consumer="shipping"}', values: '0x5 stale'}
+      - {series: 'outbox_consumer_paused{job="pods", instance="d", channel="orders", consumer="shipping"}', values: '_x8 0x32'}
+      # A server loses its only consumer.
+      - {series: 'outbox_consumer_paused{job="pods", instance="e", channel="orders", consumer="audit"}', values: '0x5 stale'}
+      - {series: 'outbox_stores_failing{job="pods", instance="e"}', values: '0x40'}
+    alert_rule_test:
+      - {eval_time: 7m, alertname: OutboxConsumerIsNotRunning}
+      - eval_time: 19m
+        alertname: OutboxConsumerIsNotRunning
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders, consumer: billing}
+            exp_annotations:
+              summary: "No node runs billing on orders any more."
+              runbook_url: "docs/operations/runbook.md#no-node-runs-a-consumer"
+      - {eval_time: 31m, alertname: OutboxConsumerIsNotRunning}
+  - name: different destinations are reported if they outlast a rolling move, until the wrong node stops
+    interval: 1m
+    input_series:
+      - {series: 'outbox_destination_conflicts{channel="orders", instance="a"}', values: '0 1x9 0x8 1x19 0x5'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: OutboxDestinationsDiffer}
+      - eval_time: 36m
+        alertname: OutboxDestinationsDiffer
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders}
+            exp_annotations:
+              summary: "Nodes publish orders to different destinations. 'outboxctl nodes' names them."
+              runbook_url: "docs/operations/runbook.md#nodes-publish-to-different-destinations"
+      - {eval_time: 41m, alertname: OutboxDestinationsDiffer}

@@ -169,6 +169,30 @@ groups:
         annotations:
           summary: "On at least one node, {{ $labels.channel }} receives nothing from its broker, or from some of its partitions."
           runbook_url: "docs/operations/runbook.md#a-consumer-receives-nothing"
+      # Every consumer exports outbox_consumer_paused while it runs. One that is gone counts as removed on purpose if its node,
+      # or another consumer of that node, still runs. Silence the alert for a day when you shut down a whole service.
+      - alert: OutboxConsumerIsNotRunning
+        expr: >
+          count by (channel, consumer) (
+            max_over_time(outbox_consumer_paused[1d])
+            unless on (job, instance) (
+              outbox_stores_failing
+              or (max_over_time(outbox_consumer_paused[1d]) and on (job, channel, consumer) outbox_consumer_paused)
+            )
+          )
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node runs {{ $labels.consumer }} on {{ $labels.channel }} any more."
+          runbook_url: "docs/operations/runbook.md#no-node-runs-a-consumer"
+      # A rolling move to another broker or topic looks the same while it lasts.
+      - alert: OutboxDestinationsDiffer
+        expr: max by (channel) (outbox_destination_conflicts) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "Nodes publish {{ $labels.channel }} to different destinations. 'outboxctl nodes' names them."
+          runbook_url: "docs/operations/runbook.md#nodes-publish-to-different-destinations"
       # A node usually finds a loss as it starts, so the counter's first sample may be above 0 and show no increase.
       - alert: OutboxConsumerLostRecords
         expr: >

@@ -112,7 +112,7 @@ abstract class InspectionContract extends PendingContract {
         assertThat(orders())
                 .returns(State.DEGRADED, ChannelStatus::state)
                 .returns(
-                        "1 event is quarantined. Fix the cause and republish it, or discard it.",
+                        "1 event is quarantined. Fix the cause and retry it, or repair or discard it.",
                         ChannelStatus::reason);
 
         tables.retry(Event.unordered("d"), NOON.toString(), 1);

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of an aggregate's parked copies and the records of their skips, with the production roles, on every database. */
-abstract class ParkedQueueContract extends CallJournalContract {
+abstract class ParkedQueueContract extends NodeReportContract {
 
     private static final String SHOP = "/shop_%!\"";
 

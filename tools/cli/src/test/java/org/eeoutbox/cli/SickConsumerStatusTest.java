@@ -118,11 +118,31 @@ class SickConsumerStatusTest {
 
         sql.update("UPDATE outbox_subscription SET is_local = FALSE");
         assertThat(reason(SHIPPING)).startsWith("No parked event is late").contains("broker");
+        assertThat(status(SHIPPING).getString("state")).as("for scripts").isEqualTo("ok");
+        assertThat(run("status").out()).containsPattern("shipping +unknown ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EJBException | jakarta.ejb.EJBException: java.lang.NullPointerException: secret | NullPointerException
+            TransactionalException | jakarta.transaction.TransactionalException: no; root cause: a.B$StaleException | StaleException
+            TaxException | a.TaxException: secret; root cause: java.net.ConnectException | TaxException
+            RuntimeException | java.lang.RuntimeException: secret | RuntimeException
+            RollbackException | a.RollbackException: secret [SQL state 23505] | SQL error 23505 (duplicate key)
+            RollbackException | a.RedactedException: a.PSQLException, SQL state 22P02, error code 0 | SQL error 22P02 (invalid value)
+            """)
+    void aFailureIsNamedWithoutItsWrappersAndItsMessage(String kind, String error, String named) throws SQLException {
+        waiting(BILLING, 0, "retry", kind, "shop.OnError.charge: " + error);
+
+        assertThat(reason(BILLING))
+                .startsWith("1 event will be retried after " + named + ". ")
+                .doesNotContain("secret");
+        assertThat(run("find --state waiting --error-kind " + kind).out()).contains("order-4711");
     }
 
     @Test
     void anOpenCircuitBreakerIsNamedAndItsEventsAge() throws SQLException {
-        String open = "circuit breaker is open, so failed events wait without using attempts. Restore the service";
+        String open = "circuit breaker is open. Fix the cause; the events wait without using attempts";
         waiting(BILLING, 0, "retry", "circuit-open", "Billing.charge: down");
         assertThat(status(BILLING).getString("state")).isEqualTo("degraded");
         assertThat(reason(BILLING)).contains(open);
@@ -147,7 +167,7 @@ class SickConsumerStatusTest {
         waiting(BILLING, 3_600, "retry", "circuit-open", "Billing.charge: down");
         waiting(BILLING, 3_600, "retry", "ConnectException", "Billing.charge: down");
         assertThat(reason(BILLING))
-                .endsWith("Restore the service that it calls, unless their errors blame the events.")
+                .startsWith("Its calls fail with ConnectException, so its circuit breaker is open.")
                 .doesNotContain("overdue");
         assertThat(run("doctor").out()).contains("circuit breaker is open").doesNotContain("No relay", "a relay runs");
     }

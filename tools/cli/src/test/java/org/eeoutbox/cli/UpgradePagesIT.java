@@ -80,8 +80,18 @@ class UpgradePagesIT {
         open("release-" + release + ".md");
         UUID pending = shop.fire("1", "{}");
 
+        if (release == NEWEST) {
+            assertThat(database.outboxctl(OPERATOR, "doctor").exitCode())
+                    .as("on the old tables")
+                    .isZero();
+            run(DBA);
+            Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
+            assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
+            assertThat(oldRoles.out()).contains("outbox_report");
+            database.sql(DBA, roles());
+        }
         shop.drain();
-        run(OPERATOR);
+        assertThat(run(OPERATOR)).doesNotContain("outbox_report");
 
         assertThat(shop.published()).containsExactly(pending);
         assertThat(blocks).as("blocks that the test did not run").isEmpty();

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.ParcelApi;
@@ -80,11 +81,11 @@ final class MixedCluster extends ReleaseCluster {
     }
 
     @Override
-    void start() throws SQLException {
-        super.start();
-        execute("CREATE TABLE effect (id bigserial, consumer text, account text, number int, node text);"
-                + " CREATE TABLE failure (node text, account text, number int);"
-                + " CREATE TABLE poison (consumer text, account text, number int)");
+    void start(DatabaseServer started) throws SQLException {
+        super.start(started);
+        execute("CREATE TABLE effect (id serial, consumer text, account text, number int, node text)");
+        execute("CREATE TABLE failure (node text, account text, number int)");
+        execute("CREATE TABLE poison (consumer text, account text, number int)");
         List.of(Node.OLD.id(), Node.NEW.id(), BOTH).forEach(topic -> kafka.createTopic(topic, 1));
         admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
     }

@@ -15,6 +15,7 @@ import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
@@ -23,7 +24,7 @@ import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 
-/** Payara Micro, PostgreSQL and Kafka, for WARs with the jars of different releases on one database. */
+/** Payara Micro, a database and Kafka, for WARs with the jars of different releases on one database. */
 abstract class ReleaseCluster {
 
     private static final String UNIT = """
@@ -40,20 +41,25 @@ abstract class ReleaseCluster {
     PayaraMicro server;
 
     private final Path directory;
-    private Postgres postgres;
+    DatabaseServer database;
 
     ReleaseCluster(Path directory) {
         this.directory = directory;
     }
 
-    /** Starts the servers, without an application. */
+    /** Starts the servers, with PostgreSQL and without an application. */
     void start() throws SQLException {
-        postgres = Postgres.builder().fsync(false).start();
+        start(Postgres.builder().fsync(false).start());
+    }
+
+    /** Starts the other servers, and closes the database with them. */
+    void start(DatabaseServer started) throws SQLException {
+        database = started;
         server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("payara"))
-                .library(postgres.product().driverJar())
-                .jdbcResource(JdbcResource.of("jdbc/payments", postgres))
+                .library(database.product().driverJar())
+                .jdbcResource(JdbcResource.of("jdbc/payments", database))
                 .autodeploy()
                 .start();
         kafka = KafkaBroker.builder().fast().start();
@@ -104,7 +110,7 @@ abstract class ReleaseCluster {
     }
 
     void execute(String statement) throws SQLException {
-        try (Connection connection = postgres.dataSource().getConnection();
+        try (Connection connection = database.dataSource().getConnection();
                 Statement sql = connection.createStatement()) {
             sql.execute(statement);
         }
@@ -112,7 +118,7 @@ abstract class ReleaseCluster {
 
     List<String> column(String query) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = postgres.dataSource().getConnection();
+        try (Connection connection = database.dataSource().getConnection();
                 Statement sql = connection.createStatement();
                 ResultSet rows = sql.executeQuery(query)) {
             while (rows.next()) {
@@ -123,7 +129,7 @@ abstract class ReleaseCluster {
     }
 
     void close() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {server, producer, kafka, postgres}) {
+        for (AutoCloseable each : new AutoCloseable[] {server, producer, kafka, database}) {
             if (each != null) {
                 each.close();
             }

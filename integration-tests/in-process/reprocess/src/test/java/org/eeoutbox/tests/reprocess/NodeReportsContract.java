@@ -6,16 +6,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import org.eeoutbox.bench.modulith.Placed;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.OutboxOperations;
-import org.eeoutbox.tests.production.app.Billing;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

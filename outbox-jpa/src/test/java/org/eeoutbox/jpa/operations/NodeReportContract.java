@@ -1,0 +1,155 @@
+package org.eeoutbox.jpa.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.eeoutbox.internal.report.ConsumerReport;
+import org.eeoutbox.internal.report.ConsumerReport.Calls;
+import org.eeoutbox.internal.report.ConsumerReport.Intake;
+import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.ReportWriter;
+import org.eeoutbox.internal.report.ReportWriter.Conflict;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.store.report.JdbcReportWriter;
+import org.eeoutbox.jpa.store.report.NodeReports;
+import org.eeoutbox.jpa.store.report.ReportTable;
+import org.eeoutbox.jpa.store.report.ReportedNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The nodes' reports with the relay's role, on every database. */
+abstract class NodeReportContract extends CallJournalContract {
+
+    private static final String LONG_AGO = "UPDATE outbox_report SET seen_at = TIMESTAMP '2020-01-01 00:00:00'";
+
+    private final AtomicInteger statements = new AtomicInteger();
+
+    @AfterEach
+    void removeReports() throws SQLException {
+        tables.execute("DELETE FROM outbox_report");
+    }
+
+    @Test
+    @Tag("guard")
+    void aReportIsReadAsItWasWrittenAlsoAfterItsRowsWereRemoved() throws SQLException {
+        ConsumerReport sick = new ConsumerReport(
+                "orders",
+                "billing",
+                new Intake(Reception.NOT_RECEIVING, 7L, Duration.ofHours(1), Duration.ofSeconds(3)),
+                new Calls(new LongCall("shop.Billing.on", Duration.ofSeconds(40), true), 2, true, false),
+                new FailureSummary("SQLException", "22001"));
+        NodeReport report = report("1@a", "kafka:it's", sick, consumer("mailer"));
+        ReportWriter writer = writer();
+
+        writer.write(report);
+        assertThat(reports().running()).extracting(ReportedNode::report).containsExactly(report);
+        tables.execute("DELETE FROM outbox_report WHERE consumer = 'mailer'");
+        writer.write(report);
+        assertThat(reports().running()).extracting(ReportedNode::report).containsExactly(report);
+
+        writer.stopped();
+        assertThat(reports().running()).isEmpty();
+    }
+
+    @Test
+    void anUnchangedReportOfAHundredChannelsTakesTwoStatements() throws SQLException {
+        NodeReport report = new NodeReport(UUID.randomUUID(), "1@a", new HashMap<>(), new ArrayList<>());
+        for (int i = 0; i < 100; i++) {
+            report.destinations().put("channel-" + i, "local");
+            report.consumers().add(new ConsumerReport("channel-" + i, "billing", Intake.LOCAL, Calls.NONE, null));
+        }
+        ReportWriter writer = writer();
+        writer.write(report);
+        tables.execute(LONG_AGO);
+        statements.set(0);
+
+        writer.write(report);
+
+        assertThat(statements).hasValue(2);
+        assertThat(reports().running()).hasSize(1);
+    }
+
+    @Test
+    void onlyARunningNodeWithAnotherDestinationIsAConflict() throws SQLException {
+        writer().write(report("dead", "kafka:old"));
+        tables.execute(LONG_AGO);
+        ReportWriter laptop = writer();
+        assertThat(laptop.write(report("laptop", "local"))).isEmpty();
+        writer().write(report("twin", "kafka:orders"));
+        ReportWriter server = writer();
+        NodeReport own = report("server", "kafka:orders");
+
+        assertThat(server.write(own)).containsExactly(new Conflict("orders", "laptop", "local"));
+        laptop.stopped();
+        assertThat(server.write(own)).isEmpty();
+    }
+
+    @Test
+    void oldReportsAreRemovedExceptTheLastOfAMissingConsumer() throws SQLException {
+        writer().write(report("replaced", "kafka:orders", consumer("billing"), consumer("removed")));
+        writer().write(report("missing", "kafka:orders", consumer("mailer")));
+        tables.execute(LONG_AGO);
+
+        writer().write(report("new", "kafka:orders", consumer("billing")));
+
+        assertThat(reports().consumers()).containsExactly("orders@billing", "orders@mailer");
+        assertThat(reports().lastOfMissing("orders@mailer")).isPresent();
+    }
+
+    @Test
+    void aLocalConsumerWasRemovedIfAnotherNodeHasTakenOverItsChannel() throws SQLException {
+        ReportWriter old = writer();
+        old.write(report("old", "local", new ConsumerReport("orders", "billing", Intake.LOCAL, Calls.NONE, null)));
+        old.stopped();
+        assertThat(reports().lastOfMissing(BILLING)).isPresent();
+
+        writer().write(report("new", "local"));
+
+        assertThat(reports().lastOfMissing(BILLING)).isEmpty();
+    }
+
+    private static NodeReport report(String name, String destination, ConsumerReport... consumers) {
+        return new NodeReport(UUID.randomUUID(), name, Map.of("orders", destination), List.of(consumers));
+    }
+
+    private static ConsumerReport consumer(String name) {
+        return new ConsumerReport(
+                "orders", name, new Intake(Reception.RECEIVING, null, Duration.ZERO, Duration.ZERO), Calls.NONE, null);
+    }
+
+    private NodeReports reports() throws SQLException {
+        return schema.runner(ofRelay).read(sql -> new ReportTable(sql).read());
+    }
+
+    private ReportWriter writer() {
+        return new JdbcReportWriter(new SqlRunner(counting(DataSource.class, ofRelay), schema::context), () -> 0);
+    }
+
+    private <T> T counting(Class<T> type, T target) {
+        return type.cast(Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().endsWith("Statement")
+                            || method.getName().equals("commit")) {
+                        statements.incrementAndGet();
+                    }
+                    Object result = method.invoke(target, arguments);
+                    return method.getName().equals("getConnection")
+                            ? counting(Connection.class, (Connection) result)
+                            : result;
+                }));
+    }
+}
