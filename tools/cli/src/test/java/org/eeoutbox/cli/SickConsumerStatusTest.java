@@ -276,10 +276,10 @@ class SickConsumerStatusTest {
     void suggestedCommandsKeepTheSchema() throws SQLException {
         UUID id = waiting(BILLING, 0, "retry", "ConnectException", "Billing.charge: down");
         sql.update("UPDATE outbox_waiting SET attempts = 9");
-        String show = "show " + id + " --schema=PUBLIC";
+        String show = "show order-4711 --consumer billing --schema=PUBLIC";
 
         assertThat(run("status --schema PUBLIC").err()).contains(show);
-        assertThat(run("find --schema PUBLIC").err()).contains(show);
+        assertThat(run("find --schema PUBLIC").err()).contains("show " + id + " --schema=PUBLIC");
         assertThat(run(show).out()).contains("order-4711");
     }
 
@@ -293,7 +293,8 @@ class SickConsumerStatusTest {
                 "Billing.charge: org.eeoutbox.OutboxOrderException: Event 7, sequence 4, arrived before its predecessor, sequence 3 (consumer 'billing').");
 
         assertThat(reason(BILLING)).startsWith("Sequence 3 of order").doesNotContain("service");
-        assertThat(run("status").err()).contains("For billing on orders: outboxctl repair ", "--dry-run");
+        assertThat(run("status").err())
+                .contains("For billing on orders, ", ": outboxctl repair order-4711 --consumer billing ", "--dry-run");
     }
 
     @Test
@@ -301,8 +302,10 @@ class SickConsumerStatusTest {
         UUID id = waiting(BILLING, 0, "retry", "newer-format", "It has format 2.");
 
         assertThat(reason(BILLING)).contains("Upgrade the nodes");
-        assertThat(run("status").err()).contains("outboxctl show " + id);
-        assertThat(run("show " + id).out()).contains("order-4711", "It has format 2.");
+        assertThat(run("status").err())
+                .contains("outboxctl show order-4711 --consumer billing")
+                .doesNotContain(id.toString());
+        assertThat(run("show order-4711 --consumer billing").out()).contains("order-4711", "It has format 2.");
     }
 
     @Test

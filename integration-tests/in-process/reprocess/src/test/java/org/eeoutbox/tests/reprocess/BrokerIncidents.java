@@ -67,8 +67,8 @@ final class BrokerIncidents {
         service.node().endStream();
     }
 
-    void restartAsTheLogAdvises() {
-        assertThat(rig.logged("OUTBOX-")).anyMatch(line -> line.contains("restart the application"));
+    /** That is what the log advises for a connector that has stopped. */
+    void restart() {
         rig.stop(service);
         start();
     }

@@ -154,7 +154,7 @@ class StatusAdviceIT extends Releases {
                         BILLING,
                         broker::endTheStream,
                         "does not receive from the broker. Fix the cause that its log names",
-                        broker::restartAsTheLogAdvises),
+                        broker::restart),
                 incident(
                         Cause.STALLED,
                         BILLING,
