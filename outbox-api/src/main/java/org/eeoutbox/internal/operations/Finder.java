@@ -15,6 +15,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
+import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
@@ -122,8 +123,21 @@ public record Finder(OutboxOperations operations, OutboxInspection inspection) {
                 .or(() -> uuid.flatMap(own -> failed(consumer, criteria -> criteria.id(own))))
                 .orElseThrow(() -> new OutboxOperationException("Event '" + text
                         + "' is not parked for the consumer '" + consumer
-                        + "', and does not have that consumer's error. If the channel's consumers share the event, leave out the"
-                        + " consumer. Search for its ID to see each consumer's state."));
+                        + "', and does not have that consumer's error. " + whereInstead(text, consumer)));
+    }
+
+    private String whereInstead(String id, String consumer) {
+        for (EventView event : inspection.search(id, Optional.empty()).events()) {
+            for (ConsumerView each : event.consumers()) {
+                if (each.name().equals(consumer) && each.state() == ConsumerView.State.PROCESSED) {
+                    return "That consumer has already processed it.";
+                }
+                if (each.name().equals(consumer) && each.state() == ConsumerView.State.DISCARDED) {
+                    return each.explanation();
+                }
+            }
+        }
+        return "If the channel's consumers share the event, leave out the consumer. Search for its ID to see each consumer's state.";
     }
 
     /**

@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.internal.operations.PrivilegeReport;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.dialect.Diagnostics;
@@ -24,6 +26,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.change.ChannelConsumers;
+import org.eeoutbox.jpa.operations.change.Replay;
 import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -31,6 +34,7 @@ import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.TenantRows;
 import org.eeoutbox.jpa.operations.view.AggregateQuery;
+import org.eeoutbox.jpa.operations.view.EffectQuery;
 import org.eeoutbox.jpa.operations.view.EventSearch;
 import org.eeoutbox.jpa.operations.view.IdSearch;
 import org.eeoutbox.jpa.operations.view.OverviewQuery;
@@ -49,6 +53,7 @@ import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
@@ -62,7 +67,7 @@ import org.jspecify.annotations.NullMarked;
 /** The read-only views, built like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
-public class GuardedInspection implements OutboxInspection, PrivilegeReport, DiagnosedOverview.Source {
+public class GuardedInspection implements OutboxInspection, PrivilegeReport, EffectNotes, DiagnosedOverview.Source {
 
     @Inject
     private Stores stores;
@@ -177,6 +182,24 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Dia
                     .map(consumers::of)
                     .toList();
         });
+    }
+
+    @Override
+    public List<String> beforeSending(EventCriteria criteria) {
+        return access().run(VIEWER, Subject.of(criteria), operator -> {
+            EffectQuery effects = new EffectQuery(operator);
+            return criteria.state() == EventState.PUBLISHED
+                    ? effects.ofReplay(Replay.selection(operator, criteria))
+                    : effects.ofRetry(criteria);
+        });
+    }
+
+    @Override
+    public List<String> afterCatchUp(EventCriteria criteria, Set<String> types, String consumer, long missed) {
+        return access().run(
+                        VIEWER,
+                        Subject.of(criteria),
+                        operator -> new EffectQuery(operator).ofCatchUp(criteria, types, consumer, missed));
     }
 
     @Override

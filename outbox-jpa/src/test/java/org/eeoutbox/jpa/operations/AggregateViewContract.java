@@ -171,13 +171,14 @@ abstract class AggregateViewContract {
     @Test
     void aQuarantinedDuplicateOfAProcessedEventIsNamed() throws SQLException {
         UUID original = UuidCreator.getTimeOrderedEpoch();
-        UUID copy = park(BILLING, original, 1);
+        park(BILLING, original, 1);
         processed("billing", original);
         assertThat(events().get(0).consumers().get(0).explanation()).endsWith("will be a duplicate.");
 
         quarantine(BILLING);
 
-        assertThat(events().get(0).consumers().get(0).explanation()).contains("is quarantined", "discard " + copy);
+        assertThat(events().get(0).consumers().get(0).explanation())
+                .contains("is quarantined", "discard it for this consumer");
     }
 
     @Test

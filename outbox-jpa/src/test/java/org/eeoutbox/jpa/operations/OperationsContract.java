@@ -216,13 +216,15 @@ abstract class OperationsContract {
         assertThat(outcome.done()).isTrue();
         assertThat(outcome.explanation())
                 .isEqualTo(
-                        "Event " + event.id() + " of type order.placed with sequence 3 is deleted and will not be"
+                        "Event " + event.id() + " (order.placed of order a) is deleted and will not be"
                                 + " sent; events unblocked: 1. It is deleted for all consumers of the channel, which are unknown.");
         assertThat(tables.rows("SELECT id, position FROM outbox_event")).containsExactly(next.id() + " 2");
         assertThat(tables.rows("SELECT id FROM outbox_waiting"))
                 .containsExactly(other.id().toString());
         assertThat(leftOut()).containsExactly(event.id() + " 3 1");
-        assertThat(tables.rows("SELECT detail FROM outbox_audit")).containsExactly(outcome.explanation());
+        assertThat(tables.rows("SELECT detail FROM outbox_audit"))
+                .containsExactly(outcome.explanation()
+                        .replace("(order.placed of order a)", "of type order.placed with sequence 3"));
     }
 
     @Test
@@ -266,7 +268,10 @@ abstract class OperationsContract {
         assertThat(due()).containsExactly(event.id().toString());
         assertThat(waiting()).containsExactly(event.id() + " retry 4");
         assertThat(operator("bob").release(aggregate("a"), WHY))
-                .isEqualTo(new Outcome(false, "Event " + event.id() + " is already due and will be published now."));
+                .isEqualTo(new Outcome(
+                        false,
+                        "Event " + event.id()
+                                + " (order.placed of order a) is already due and will be published now."));
         assertThat(tables.rows("SELECT actor, action FROM outbox_audit ORDER BY actor"))
                 .containsExactly("alice release", "bob release");
     }
@@ -376,7 +381,8 @@ abstract class OperationsContract {
         assertThat(outcomes)
                 .filteredOn(outcome -> !outcome.done())
                 .allSatisfy(outcome -> assertThat(outcome.explanation())
-                        .contains("Event " + event.id() + " is not quarantined but waiting (retry"));
+                        .contains("Event " + event.id()
+                                + " (order.placed of order a) is not quarantined but waiting (retry"));
         assertThat(waiting()).containsExactly(event.id() + " retry 0");
         assertThat(tables.rows("SELECT DISTINCT actor FROM outbox_audit")).hasSize(8);
         assertThat(tables.rows("SELECT id FROM outbox_audit WHERE detail LIKE 'Nothing was done.%'"))

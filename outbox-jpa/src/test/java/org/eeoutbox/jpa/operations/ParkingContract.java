@@ -217,7 +217,7 @@ abstract class ParkingContract extends ReservationContract {
                 .map(ParkedEvent::originalId)
                 .containsExactly(Optional.of(original));
         assertThat(operations.republish(UUID.fromString(original), WHY).explanation())
-                .contains(billing + " on orders@billing");
+                .contains("name the consumer: 'Mailer' or 'billing'");
 
         deliver(MAILER);
         assertThat(operations.parked("a\"\\_%!é"))
@@ -301,7 +301,8 @@ abstract class ParkingContract extends ReservationContract {
         UUID original =
                 tables.published(Event.of(ID, 1), "2020-01-01T00:00:00Z").id();
         UUID copy = park(BILLING, ID, original.toString());
-        assertThat(eraser.erase(original, WHY).explanation()).contains(copy.toString(), "nothing was erased");
+        assertThat(eraser.erase(original, WHY).explanation())
+                .contains(original + " for the consumer 'billing'", "nothing was erased");
 
         UUID other = park(BILLING, ID, "2");
         deliver(BILLING);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -63,6 +64,10 @@ final class CatchUpCommand extends ChangeCommand {
                 .between(requireNonNull(from).instant(), requireNonNull(until).instant());
         CatchUpReport result = operations.catchUp(events, Set.copyOf(types), consumer, intent, this::progress);
         report.catchUp(result, intent.dryRun());
+        if (inspection() instanceof EffectNotes notes) {
+            explain(notes.afterCatchUp(
+                    events, Set.copyOf(types), consumer, result.outcome().matched()));
+        }
         return exitCode(result.outcome());
     }
 }

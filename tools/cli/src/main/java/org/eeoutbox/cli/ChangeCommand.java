@@ -118,7 +118,13 @@ abstract class ChangeCommand extends DatabaseCommand {
         return erasure.done() ? 0 : Outboxctl.NOT_DONE;
     }
 
+    final void explain(List<String> notes) {
+        notes.forEach(note -> tell("outboxctl: " + Texts.cell(note, Integer.MAX_VALUE)));
+    }
+
     final void progress(BulkOutcome soFar) {
-        tell("outboxctl: " + soFar.done() + " of " + soFar.matched() + " so far");
+        if (soFar.matched() > 0) {
+            tell("outboxctl: " + soFar.done() + " of " + soFar.matched() + " so far");
+        }
     }
 }

@@ -15,8 +15,10 @@ import picocli.CommandLine.Option;
 /** Deletes events that were given up or never leave. */
 @Command(
         name = "discard",
-        description =
-                "Delete quarantined events, retrying or stuck ones by ID, or any with --include-unpublished. Needs --yes.",
+        description = {
+            "Delete an event, so that its aggregate continues. Needs --yes.",
+            "An ID selects a quarantined, retrying or stuck event. Filters select quarantined events, or any with --include-unpublished."
+        },
         usageHelpAutoWidth = true)
 final class DiscardCommand extends QuarantineCommand {
 

@@ -50,8 +50,11 @@ final class InspectCommand extends DatabaseCommand {
     @Option(names = "--after", paramLabel = "CURSOR", description = "Continue from the previous page's cursor.")
     private @Nullable String after;
 
-    @Option(names = "--stack-traces", description = "Print whole stack traces. JSON always has them.")
-    private boolean stackTraces;
+    @Option(
+            names = {"--details", "--stack-traces"},
+            description =
+                    "Print whole stack traces, all actions and sequences, and how parked events are stored. JSON always has them.")
+    private boolean details;
 
     @Override
     void check() {
@@ -66,7 +69,7 @@ final class InspectCommand extends DatabaseCommand {
         if (isJson()) {
             new JsonReport(out()).print(ViewJson.result(result));
         } else {
-            new ViewText(out(), stackTraces).result(result);
+            new ViewText(out(), details).result(result);
         }
         if (result.isEmpty()) {
             tell(

@@ -44,7 +44,7 @@ final class JsonReport implements Report {
     }
 
     @Override
-    public void details(Finder.Found found, Optional<EventContent> content) {
+    public void details(Finder.Found found, Optional<EventContent> content, boolean whole) {
         EventDetails details = found.details();
         JsonArrayBuilder copies = Json.createArrayBuilder();
         JsonValue own = JsonValue.NULL;

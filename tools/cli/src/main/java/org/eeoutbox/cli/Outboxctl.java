@@ -128,6 +128,7 @@ public final class Outboxctl {
         line.setSubcommandsCaseInsensitive(true);
         line.setOptionsCaseInsensitive(true);
         RepeatedOptions.allowEqual(line);
+        CommandList.install(line);
         Instant now = Instant.now();
         line.registerConverter(TimeArgument.class, text -> TimeArgument.parse(text, now));
         line.registerConverter(UUID.class, Outboxctl::id);

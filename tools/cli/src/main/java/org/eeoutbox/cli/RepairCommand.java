@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "repair",
         description = {
             "Replace an event's payload or headers. Needs --yes.",
-            "The old content is lost: save it with 'show --payload-file'. Afterwards, republish or release a failed"
+            "The old content is lost: save it with 'show --payload-file'. Afterwards, retry a failed"
                     + " event; a pending one is published at once."
         },
         usageHelpAutoWidth = true)

@@ -1,5 +1,6 @@
 package org.eeoutbox.cli;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -77,6 +78,17 @@ record RepairPayload(
                             + " --raw if the stored payload is damaged or its key is retired",
                     e);
         }
-        return protector.protect(checked(file, typeInside(), false));
+        byte[] clear = checked(file, typeInside(), false);
+        byte[] encrypted = protector.protect(clear);
+        // Each encryption gives other bytes, so a file that was not edited would look like a change.
+        return stored.payload()
+                .filter(old -> AesGcmProtector.isEnvelope(old) && haveSameKey(old, encrypted))
+                .filter(old -> Arrays.equals(protector.reveal(old), clear))
+                .orElse(encrypted);
+    }
+
+    /** An encrypted payload begins with the length of its key's name, and that name. */
+    private static boolean haveSameKey(byte[] one, byte[] other) {
+        return Arrays.equals(one, 0, 1 + one[0], other, 0, 1 + other[0]);
     }
 }

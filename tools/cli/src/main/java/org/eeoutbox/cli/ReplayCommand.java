@@ -1,6 +1,8 @@
 package org.eeoutbox.cli;
 
 import java.util.List;
+import org.eeoutbox.internal.operations.EffectNotes;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -38,6 +40,10 @@ final class ReplayCommand extends ChangeCommand {
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
-        return report(report, operations.replay(criteria.in(EventState.PUBLISHED), intent, this::progress), List.of());
+        EventCriteria events = criteria.in(EventState.PUBLISHED);
+        List<String> notes = EffectNotes.beforeSending(inspection(), events);
+        int exitCode = report(report, operations.replay(events, intent, this::progress), List.of());
+        explain(notes);
+        return exitCode;
     }
 }

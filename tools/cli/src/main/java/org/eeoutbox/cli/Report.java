@@ -17,7 +17,8 @@ interface Report {
 
     void page(String kind, Page<ListedEvent> page);
 
-    void details(Finder.Found found, Optional<EventContent> content);
+    /** JSON is always whole. */
+    void details(Finder.Found found, Optional<EventContent> content, boolean whole);
 
     void outcomes(List<Outcome> outcomes, boolean dryRun);
 

@@ -2,6 +2,7 @@ package org.eeoutbox.cli;
 
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.Intent;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "republish",
         description =
-                "Retry quarantined events and reset their attempts; by ID, also a retrying one. Filters and --all need --yes.",
+                "Retry many quarantined events, and reset their attempts. For one, use 'retry'. Filters and --all need --yes.",
         usageHelpAutoWidth = true)
 final class RepublishCommand extends QuarantineCommand {
 
@@ -30,6 +31,7 @@ final class RepublishCommand extends QuarantineCommand {
     @Override
     BulkOutcome many(
             OutboxOperations operations, EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        explain(EffectNotes.beforeSending(inspection(), criteria));
         BulkOutcome outcome = operations.republish(criteria, intent, progress);
         if (outcome.matched() == 0) {
             tell(

@@ -2,6 +2,7 @@ package org.eeoutbox.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -64,6 +65,14 @@ final class RetryCommand extends ChangeCommand {
                     row -> operations.republish(row, intent),
                     report);
         }
-        return report(report, List.of(operations.retry(criteria.in(EventState.WAITING), intent)));
+        int exitCode = report(report, List.of(operations.retry(criteria.in(EventState.WAITING), intent)));
+        if (!inspection()
+                .events(criteria.in(EventState.QUARANTINED), 1, Optional.empty())
+                .items()
+                .isEmpty()) {
+            tell(
+                    "outboxctl: the matching quarantined events were not retried. For those, run 'outboxctl republish' with the same options and --yes.");
+        }
+        return exitCode;
     }
 }

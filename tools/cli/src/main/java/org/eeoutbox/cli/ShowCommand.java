@@ -5,13 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.spi.AesGcmProtector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +39,11 @@ final class ShowCommand extends DatabaseCommand {
             paramLabel = "TEXT",
             description = "Show the parked copy of the event with this CloudEvents ID, which need not be a UUID.")
     private String originalId;
+
+    @Option(
+            names = "--details",
+            description = "Print whole stack traces, all actions, and how the event is stored. JSON always has them.")
+    private boolean details;
 
     @Option(names = "--payload", description = "Include the payload and headers.")
     private boolean payload;
@@ -94,13 +102,44 @@ final class ShowCommand extends DatabaseCommand {
             bytes.ifPresent(this::write);
         }
         event.notes().forEach(note -> tell("outboxctl: " + Texts.lines(note)));
-        report.details(event, payload ? content.map(found -> printable(found, report)) : Optional.empty());
+        report.details(event, payload ? content.map(found -> printable(found, report)) : Optional.empty(), details);
+        if (bytes.isPresent()) {
+            explainEncryption(content.orElseThrow());
+            nameOtherPayloads(operations, event, content.orElseThrow());
+        }
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");
             return Outboxctl.NOT_DONE;
         }
         return 0;
+    }
+
+    private void explainEncryption(EventContent content) {
+        boolean encrypted = content.contentType().equals(AesGcmProtector.CONTENT_TYPE);
+        if (encrypted && !decrypt) {
+            tell(
+                    "outboxctl: the payload is encrypted, so this is ciphertext that you cannot edit. For the clear text, set"
+                            + " OUTBOX_PAYLOAD_KEYS to the application's outbox.payload.keys, and use --decrypt with a new --payload-file.");
+        } else if (decrypt && !encrypted) {
+            tell("outboxctl: the payload is saved as it is stored, since outbox.payload.keys does not encrypt it.");
+        }
+    }
+
+    /** A second repair that began with the published payload would undo the first. */
+    private void nameOtherPayloads(OutboxOperations operations, Finder.Found event, EventContent shown) {
+        for (ParkedEvent parked : event.parked()) {
+            UUID copy = parked.event().id();
+            if (copy.equals(event.details().event().id())) {
+                continue;
+            }
+            EventContent other = operations.content(copy).orElse(shown);
+            if (!Arrays.equals(other.payload().orElse(null), shown.payload().orElse(null))) {
+                tell(Texts.lines("outboxctl: the consumer '" + parked.consumer()
+                        + "' has another payload, as after a repair. For that one, add --consumer "
+                        + ShellWord.of(parked.consumer())));
+            }
+        }
     }
 
     /** A table would alter a binary payload that happens to be valid UTF-8. JSON escapes it without loss. */

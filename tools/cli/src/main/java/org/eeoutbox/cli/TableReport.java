@@ -4,23 +4,17 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.eeoutbox.internal.consumer.Sequences;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AffectedConsumers;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventContent;
-import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Page;
-import org.eeoutbox.operations.ParkedEvent;
 
 /** Text for people. */
 final class TableReport implements Report {
@@ -56,8 +50,7 @@ final class TableReport implements Report {
                             : row(event));
         }
         table(rows);
-        Sequences.explain(page.items().stream().map(ListedEvent::eventSequence))
-                .ifPresent(note -> out.println("Note: " + note));
+
         page.next().ifPresent(next -> out.println("Next page: --after " + next));
     }
 
@@ -77,7 +70,7 @@ final class TableReport implements Report {
                 sequence(listed),
                 cell(event.type()),
                 event.since().toString(),
-                event.waiting().map(waiting -> cell(waiting(waiting))).orElse(""),
+                event.waiting().map(waiting -> cell(EventText.waiting(waiting))).orElse(""),
                 event.failure().map(failure -> "" + failure.attempts()).orElse(""),
                 event.failure()
                         .map(failure -> Texts.cell(problem(event, failure), LONGEST_ERROR))
@@ -94,10 +87,6 @@ final class TableReport implements Report {
 
     private static String sequence(ListedEvent event) {
         return event.eventSequence().isPresent() ? "" + event.eventSequence().getAsLong() : "";
-    }
-
-    private static String waiting(EventInfo.Waiting waiting) {
-        return waiting.reason() + waiting.until().map(time -> " until " + time).orElse("");
     }
 
     void table(List<List<String>> rows) {
@@ -121,53 +110,9 @@ final class TableReport implements Report {
     }
 
     @Override
-    public void details(Finder.Found found, Optional<EventContent> content) {
-        ListedEvent listed = found.listed();
-        EventInfo event = found.details().event();
-        AggregateKey stored = event.aggregate();
-        boolean isCopy = !listed.channel().equals(stored.channel());
-        line("event", listed.eventId());
-        listed.consumer().ifPresent(consumer -> line("consumer", consumer));
-        line("state", Names.of(event.state()) + " since " + event.since());
-        event.tenant().ifPresent(tenant -> line("tenant", tenant));
-        line("aggregate", new AggregateKey(listed.channel(), stored.type(), stored.id()).toString());
-        String withoutSequence = isCopy ? "none known" : "none: unordered";
-        line("sequence", listed.eventSequence().isPresent() ? sequence(listed) : withoutSequence);
-        Sequences.explain(Stream.of(listed.eventSequence())).ifPresent(note -> line("note", note));
-        line("type", event.type() + ", version " + event.version());
-        line(isCopy ? "parked" : "occurred", event.occurredAt().toString());
-        line(
-                "payload",
-                event.payloadBytes().isPresent() ? event.payloadBytes().getAsInt() + " bytes" : "none: a tombstone");
-        event.waiting().ifPresent(waiting -> line("waiting", waiting(waiting)));
-        event.failure().ifPresent(failure -> {
-            line("attempts", "" + failure.attempts());
-            line(event.hasFailed() ? "error" : "note", problem(event, failure));
-        });
-        found.stackTrace().ifPresent(trace -> line("trace", trace.strip().replace("\r\n", "\n")));
-        found.details().block().ifPresent(block -> line("block", block(event, block, isCopy)));
-        for (ParkedEvent parked : found.parked()) {
-            EventInfo copy = parked.event();
-            line("copy", copy.id() + " on " + copy.aggregate().channel() + " is " + Names.of(copy.state()));
-        }
-        found.view().ifPresent(view -> {
-            out.println("consumers");
-            new ViewText(out, false).consumers(view, Map.of());
-        });
+    public void details(Finder.Found found, Optional<EventContent> content, boolean whole) {
+        new EventText(out, found, whole).print();
         content.ifPresent(this::content);
-    }
-
-    /** A block among copies has their IDs and their count of sequences. */
-    private static String block(EventInfo event, EventDetails.Block block, boolean isCopy) {
-        String other = (isCopy ? "the parked copy " : "event ") + block.eventId();
-        String which = (block.eventId().equals(event.id()) ? "this event" : other) + " since " + block.since();
-        if (block.held()) {
-            return "the aggregate is blocked by " + which + "; " + block.waiting() + " events wait behind it";
-        }
-        return "the aggregate has skipped " + which
-                + (isCopy
-                        ? ""
-                        : "; the next event will name sequence " + block.previousSequence() + " as its predecessor");
     }
 
     private void content(EventContent content) {
@@ -196,7 +141,9 @@ final class TableReport implements Report {
 
     @Override
     public void bulk(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
-        out.println((dryRun ? "Would be done: " : "Done: ") + outcome.done() + " of " + outcome.matched() + " events.");
+        String prefix = dryRun ? "Would be done: " : "Done: ";
+        out.println((outcome.done() == 0 ? "Nothing done: " : prefix) + outcome.done() + " of " + outcome.matched()
+                + " events.");
         outcome.passedOver().forEach((reason, count) -> out.println("Passed over: " + count + " (" + reason + ")."));
     }
 

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Sequences;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
@@ -22,12 +22,18 @@ import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventView;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The views of aggregates and events as indented text. No stored text can begin a line that looks like one of ours. */
+/**
+ * The views of aggregates and events as indented text. No stored text can begin a line that looks like one of ours.
+ *
+ * @param details whether to print whole errors and stack traces, large sequences and the parked copies
+ */
 @NullMarked
-record ViewText(PrintWriter out, boolean wholeTraces) {
+record ViewText(PrintWriter out, boolean details) {
 
-    private static final int TRACE_LINES = 4;
+    private static final int ERROR_LINES = 4;
+    private static final int LAST_ACTIONS = 3;
     private static final String EVENT = "  ";
     private static final String CONSUMER = "    ";
 
@@ -44,7 +50,9 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         Stream.concat(result.notes().stream(), result.aggregate().stream().flatMap(view -> view.notes().stream()))
                 .distinct()
                 .forEach(note -> line("", "Note: " + note));
-        Sequences.explain(sequences(result)).ifPresent(note -> line("", "Note: " + note));
+        if (details) {
+            Sequences.explain(sequences(result)).ifPresent(note -> line("", "Note: " + note));
+        }
     }
 
     private static Stream<OptionalLong> sequences(InspectCommand.Result result) {
@@ -65,10 +73,11 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
             line(EVENT, summary.consumer().orElse("no known consumer") + ": " + counts(summary.states()) + again);
         }
         for (AggregateView.Progress progress : view.progress()) {
+            String seen = shows(OptionalLong.of(progress.sequence())) ? "sequence " + progress.sequence() : "events";
             line(
                     EVENT,
-                    progress.consumer() + " has seen sequence " + progress.sequence() + " from " + progress.source()
-                            + " on " + progress.seenOn() + ". That does not show which events it has processed.");
+                    progress.consumer() + " has seen " + seen + " from " + progress.source() + " on "
+                            + progress.seenOn() + ". That does not show which events it has processed.");
         }
         view.actions().forEach(entry -> action(EVENT, entry));
         Map<UUID, String> originals = new HashMap<>();
@@ -85,6 +94,10 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
         }
     }
 
+    boolean shows(OptionalLong sequence) {
+        return details ? sequence.isPresent() : EventWords.isOrdinal(sequence);
+    }
+
     private static String counts(Map<String, Integer> states) {
         return states.entrySet().stream()
                 .map(state -> state.getValue() + " " + state.getKey())
@@ -93,7 +106,7 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
 
     /** {@code originals} has the events' IDs by those of their parked copies, as far as they are known. */
     private void event(EventView event, Map<UUID, String> originals) {
-        String sequence = event.sequence().isPresent() ? "#" + event.sequence().getAsLong() + " " : "";
+        String sequence = shows(event.sequence()) ? "#" + event.sequence().getAsLong() + " " : "";
         out.println();
         line("", sequence + event.type().orElse("Event") + " " + event.id());
         line(
@@ -108,63 +121,88 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
                                 .map(time -> ", occurred " + time(time))
                                 .orElse(""));
         event.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", id.toString()));
-        event.stored().ifPresent(row -> row.failure().ifPresent(failure -> failure(failure, row.hasFailed())));
-        trace(event.stackTrace());
-        consumers(event, originals);
+        event.stored().ifPresent(row -> failure(CONSUMER, row, event.stackTrace()));
+        consumers(event, originals, null);
     }
 
-    /** Each consumer with its actions, and then the event's other actions. */
-    void consumers(EventView event, Map<UUID, String> originals) {
+    /** Each consumer with its actions, and then the event's other actions. {@code printed} is a row whose error need not be repeated. */
+    void consumers(EventView event, Map<UUID, String> originals, @Nullable UUID printed) {
         if (event.consumers().isEmpty()) {
             line(EVENT, "unknown: this database has no record of a consumer.");
         }
         for (ConsumerView consumer : event.consumers()) {
-            consumer(consumer.name(), consumer, originals);
-            oldestFirst(consumer.actions()).forEach(entry -> action(CONSUMER, entry));
+            consumer(consumer.name(), consumer, originals, printed);
+            actions(CONSUMER, consumer.actions());
             consumer.reprocessing()
-                    .ifPresent(request -> consumer(consumer.name() + ", reprocessing", request, originals));
+                    .ifPresent(request -> consumer(consumer.name() + ", reprocessing", request, originals, printed));
         }
-        oldestFirst(event.actions())
-                .filter(entry -> event.consumers().stream()
-                        .noneMatch(consumer -> consumer.actions().contains(entry)))
-                .forEach(entry -> action(EVENT, entry));
+        List<AuditEntry> others = new ArrayList<>(event.actions());
+        event.consumers().forEach(consumer -> others.removeAll(consumer.actions()));
+        actions(EVENT, others);
     }
 
-    private static Stream<AuditEntry> oldestFirst(List<AuditEntry> newestFirst) {
-        return IntStream.range(0, newestFirst.size()).mapToObj(i -> newestFirst.get(newestFirst.size() - 1 - i));
+    private void actions(String indent, List<AuditEntry> newestFirst) {
+        int shown = details ? newestFirst.size() : Math.min(newestFirst.size(), LAST_ACTIONS);
+        if (shown < newestFirst.size()) {
+            line(indent, "Earlier actions, which --details lists: " + (newestFirst.size() - shown));
+        }
+        for (int i = shown - 1; i >= 0; i--) {
+            action(indent, newestFirst.get(i));
+        }
     }
 
-    private void consumer(String name, ConsumerView consumer, Map<UUID, String> originals) {
+    private void consumer(String name, ConsumerView consumer, Map<UUID, String> originals, @Nullable UUID printed) {
         line(
                 EVENT,
                 name + ": " + Names.of(consumer.state())
                         + consumer.since().map(time -> " " + time(time)).orElse("") + ". " + consumer.explanation());
         Optional<EventInfo> copy = consumer.copy();
-        copy.ifPresent(row ->
-                field(CONSUMER, "copy", row.id() + " on " + row.aggregate().channel()));
-        String unnamed = copy.isPresent() ? "the parked copy " : "";
-        consumer.blockedBy().ifPresent(id -> field(CONSUMER, "blocked by", originals.getOrDefault(id, unnamed + id)));
+        if (details) {
+            copy.ifPresent(row ->
+                    field(CONSUMER, "copy", row.id() + " on " + row.aggregate().channel()));
+        }
+        consumer.blockedBy()
+                .ifPresent(id ->
+                        field(CONSUMER, "blocked by", originals.getOrDefault(id, blocker(id, copy.isPresent()))));
         // Without a copy, the error is the event's own, which has been printed.
-        if (copy.isPresent()) {
-            consumer.failure().ifPresent(failure -> failure(failure, copy.get().hasFailed()));
-            trace(consumer.stackTrace());
+        if (copy.isPresent() && !copy.get().id().equals(printed)) {
+            failure(CONSUMER, copy.get(), consumer.stackTrace());
         }
     }
 
-    private void failure(EventInfo.Failure failure, boolean isError) {
-        field(CONSUMER, "attempts", Integer.toString(failure.attempts()));
-        field(CONSUMER, isError ? "error" : "note", failure.error());
+    /** Names a blocking row whose event's ID is not at hand. */
+    String blocker(UUID row, boolean isCopy) {
+        if (!isCopy) {
+            return row.toString();
+        }
+        return details ? "the parked copy " + row : "an earlier event";
     }
 
-    private void trace(Optional<String> trace) {
-        trace.ifPresent(text -> {
-            long omitted = wholeTraces ? 0 : Math.max(0, text.lines().count() - TRACE_LINES);
-            String shown = omitted == 0
-                    ? text
-                    : text.lines().limit(TRACE_LINES).collect(Collectors.joining("\n")) + "\n(" + omitted
-                            + " more lines with 'inspect --stack-traces')";
-            field(CONSUMER, "trace", shown.replace("\t", "  "));
-        });
+    /** A row's attempts, next retry, error and stack trace, as far as it has them. */
+    void failure(String indent, EventInfo row, Optional<String> trace) {
+        EventInfo.Failure failure = row.failure().orElse(null);
+        if (failure == null) {
+            return;
+        }
+        field(indent, "attempts", Integer.toString(failure.attempts()));
+        if (row.hasFailed()) {
+            row.waiting()
+                    .flatMap(EventInfo.Waiting::until)
+                    .ifPresent(due -> field(indent, "next retry", time(due).toString()));
+        }
+        boolean namesKind = row.hasFailed() && (details || !failure.error().contains(failure.kind()));
+        String error = (namesKind ? failure.kind() + ": " : "") + shortened(failure.error());
+        field(indent, row.hasFailed() ? "error" : "note", error);
+        trace.map(text -> details ? text.strip() : ShortTrace.of(text, error))
+                .filter(text -> !text.isEmpty())
+                .ifPresent(text -> field(indent, "trace", text.replace("\t", "  ")));
+    }
+
+    private String shortened(String error) {
+        if (details || error.lines().count() <= ERROR_LINES) {
+            return error;
+        }
+        return error.lines().limit(ERROR_LINES).collect(Collectors.joining("\n")) + " …";
     }
 
     private void action(String indent, AuditEntry entry) {
@@ -175,7 +213,7 @@ record ViewText(PrintWriter out, boolean wholeTraces) {
                         + entry.detail().map(detail -> "\n" + detail).orElse(""));
     }
 
-    private void field(String indent, String name, String value) {
+    void field(String indent, String name, String value) {
         String column = indent + "%-10s ".formatted(Texts.cell(name, Integer.MAX_VALUE));
         out.println(column
                 + value.lines().map(Texts::lines).collect(Collectors.joining("\n" + " ".repeat(column.length()))));

@@ -159,8 +159,9 @@ class ByConsumerTest {
     @Test
     void showNamesTheEventItselfAndTheConsumer() {
         for (String id : List.of(COPY, POISON + " --consumer shipping")) {
-            assertThat(run("show " + id).out())
-                    .startsWith("event      " + POISON)
+            assertThat(run("show --details " + id).out())
+                    .startsWith("event      placed of order 42")
+                    .contains("id         " + POISON)
                     .contains("consumer   shipping", "sequence   701", "type       placed", "No address")
                     .contains("copy       " + COPY + " on orders@shipping")
                     .doesNotContain("sequence   1\n");
@@ -169,7 +170,7 @@ class ByConsumerTest {
 
     @Test
     void everyChangeTakesTheEventsOwnIdWithAConsumer() throws SQLException {
-        String named = "Event " + POISON + " for the consumer 'shipping' ";
+        String named = "Event " + POISON + " (placed of order 42) for the consumer 'shipping' ";
 
         assertThat(change("repair " + POISON + " --consumer shipping --set-header fixed=yes"))
                 .startsWith(named);

@@ -22,7 +22,7 @@ class InspectTest {
     private static final UUID EVENT = new UUID(1, 1);
     private static final UUID COPY = new UUID(3, 3);
     private static final String TRACE =
-            "java.lang.IllegalStateException: no\n\tat a\n\tat b\n\tat c\n\tat d\n\tat last";
+            "java.lang.IllegalStateException: no\n\tat a\n\tat b\n\tat c\n\tat d\n\tat org.jboss.Last";
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
     private Sql sql;
@@ -67,15 +67,16 @@ class InspectTest {
             assertThat(answer.out())
                     .startsWith("order 42")
                     .contains("billing: quarantined", "shipping: processed", "attempts   2", "Billing.bill: no")
-                    .contains(COPY + " on orders@billing");
+                    .doesNotContain(COPY.toString());
+            assertThat(run(("inspect --details " + id).split(" ")).out()).contains(COPY + " on orders@billing");
         }
     }
 
     @Test
     void aStackTraceIsShortenedUnlessItIsAskedFor() {
-        assertThat(run("inspect", "42").out()).contains("at c", "2 more lines").doesNotContain("at d");
-        assertThat(run("inspect", "42", "--stack-traces").out()).contains("at last");
-        assertThat(run("show", COPY.toString()).out()).contains("at last");
+        assertThat(run("inspect", "42").out()).contains("at d").doesNotContain("jboss");
+        assertThat(run("inspect", "42", "--stack-traces").out()).contains("at org.jboss.Last");
+        assertThat(run("show", "--details", COPY.toString()).out()).contains("at org.jboss.Last");
         assertThat(consumers().get(0).getString("stackTrace")).isEqualTo(TRACE);
     }
 
@@ -83,7 +84,7 @@ class InspectTest {
     void showDoesNotStopAtPublished() {
         assertThat(run("show", EVENT.toString()).out())
                 .contains("state      published", "billing: quarantined")
-                .contains("copy       " + COPY + " on orders@billing is quarantined");
+                .contains("; quarantined for billing");
 
         run("discard", COPY.toString(), "--as", "ann", "--reason", "OPS-18", "--yes");
 
@@ -201,7 +202,7 @@ class InspectTest {
     void discardNamesTheConsumerThatLosesTheEvent() {
         assertThat(run("discard", COPY.toString(), "--reason", "OPS-18", "--yes")
                         .out())
-                .contains("will not be sent to the consumer 'billing'.", "parked copy of event " + EVENT)
+                .contains("will not be sent to the consumer 'billing'.", "Event " + EVENT)
                 .contains("Other consumers are not affected.");
     }
 
@@ -219,7 +220,7 @@ class InspectTest {
 
         assertThat(run("discard", failed.toString(), "--reason", "OPS-18", "--yes")
                         .out())
-                .contains("with sequence 1 is deleted and will not be sent.")
+                .contains("(placed of cart 42) is deleted and will not be sent.")
                 .contains("It has already been processed by 'mailer', and that is not undone.")
                 .contains("It is deleted for all consumers of the channel: 'shipping'.")
                 .containsOnlyOnce("shipping");
@@ -232,7 +233,7 @@ class InspectTest {
         String request = sql.strings("SELECT id FROM outbox_waiting").get(0);
 
         assertThat(run("discard", request, "--reason", "OPS-19", "--yes").out())
-                .contains("to the consumer 'shipping'. It was a request to reprocess event " + EVENT + ".");
+                .contains("to the consumer 'shipping'. It was a request to reprocess the event.", "Event " + EVENT);
     }
 
     private List<JsonObject> consumers() {

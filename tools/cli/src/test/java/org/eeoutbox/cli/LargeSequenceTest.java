@@ -18,7 +18,7 @@ class LargeSequenceTest {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
 
     @Test
-    void theTextExplainsItAndTheJsonHasOnlyTheNumber() throws SQLException {
+    void theDetailsExplainItAndTheJsonHasOnlyTheNumber() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url, "sa", "secret")) {
             Sql sql = Sql.verbatim(connection);
             run("schema migrate");
@@ -33,7 +33,12 @@ class LargeSequenceTest {
                 assertThat(run(command)).contains(ID).doesNotContain("10^15");
 
                 sql.execute("UPDATE outbox_event SET sequence = 1000000000000001");
-                assertThat(run(command)).contains("1000000000000001").containsOnlyOnce("outbox.aggregate.retention");
+                assertThat(run(command)).doesNotContain("10^15");
+                if (!command.startsWith("find")) {
+                    assertThat(run(command + " --details"))
+                            .contains("1000000000000001")
+                            .containsOnlyOnce("outbox.aggregate.retention");
+                }
                 assertThat(run(command + " --output json"))
                         .contains("1000000000000001")
                         .doesNotContain("10^15");

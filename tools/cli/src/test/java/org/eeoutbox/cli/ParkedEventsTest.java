@@ -53,8 +53,8 @@ class ParkedEventsTest {
     @Test
     void showFindsTheCopyByEitherId() {
         for (String id : new String[] {ORIGINAL, COPY.toString(), "--original-id " + ORIGINAL}) {
-            assertThat(run("show " + id).out())
-                    .contains("event      " + ORIGINAL, "consumer   billing")
+            assertThat(run("show --details " + id).out())
+                    .contains("id         " + ORIGINAL, "consumer   billing")
                     .contains("copy       " + COPY + " on orders@billing");
         }
         assertThat(run("show --output json " + ORIGINAL)

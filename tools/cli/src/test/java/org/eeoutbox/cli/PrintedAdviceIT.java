@@ -161,7 +161,7 @@ class PrintedAdviceIT {
         assertThat(file).hasContent("{}");
         Files.writeString(file, "[1]");
         succeeds(InProcess.run(environment, arguments(find("outboxctl repair .*", commands))));
-        succeeds(run(find("outboxctl republish .*", commands)));
+        succeeds(run(find("outboxctl retry .*", commands)));
         shop.drain();
 
         byte[] published = shop.topic.get(0).message().payload().orElseThrow();

@@ -144,7 +144,7 @@ class RunbookIT {
         assertThat(run("show")).contains("Record too large");
         Files.writeString(file, Files.readString(file).replace(",2,3", ""));
         run("repair");
-        run("republish");
+        run("retry");
         shop.drain();
         assertThat(shop.published()).containsExactly(poison, successor);
         assertThat(payloads()).containsExactly("[1]", "{}");
@@ -168,7 +168,7 @@ class RunbookIT {
                         + " INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence) VALUES ('orders', 'order', '1', 1)");
         UUID successor = shop.fire("1", "{}");
         Answer withoutOption = discard("--channel orders --type order.wrong --yes");
-        assertThat(withoutOption.out()).contains("Done: 0 of 0");
+        assertThat(withoutOption.out()).contains("Nothing done: 0 of 0");
         assertThat(withoutOption.err()).contains("add --include-unpublished");
 
         String preview = run("discard");

@@ -152,7 +152,7 @@ class SickConsumerStatusTest {
         assertThat(status(BILLING).getInt("lagSeconds")).isGreaterThanOrEqualTo(3_600);
         assertThat(reason(BILLING)).contains(open).doesNotContain("request", "overdue");
         assertThat(run("doctor").out()).contains(open);
-        assertThat(run("find --state waiting").out()).contains("circuit-open until");
+        assertThat(run("find --state waiting").out()).contains("circuit-open, due at");
     }
 
     @Test

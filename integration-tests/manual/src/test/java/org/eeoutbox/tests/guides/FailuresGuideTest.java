@@ -101,8 +101,8 @@ class FailuresGuideTest {
 
             shop.call("Billing", "fix");
             shop.assertSession("""
-                    $ outboxctl republish 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 --consumer billing --reason "tax rate added"
-                    Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 for the consumer 'billing' will be retried now, followed by its successors.
+                    $ outboxctl retry 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 --consumer billing --reason "tax rate added"
+                    Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered of order 42) for the consumer 'billing' will be retried now, followed by its successors.
                     """);
 
             shop.assertRows(itemsOf("billing"), "tea", "cups");

@@ -50,13 +50,13 @@ class RetriesGuideTest {
             shop.assertSession("""
                     $ outboxctl find --state waiting
                     ID                                    CHANNEL  CONSUMER  AGGREGATE                                   SEQUENCE  TYPE          SINCE                        WAITING                                        ATTEMPTS  ERROR
-                    01a2bfbf-4f53-7b1e-9c0d-3e5a7d214b68  orders   mailer    order c4a8420e-63a9-4e91-bdd7-7a42995e1513  1         order.placed  2026-12-29T03:01:55.907574Z  retry-after until 2026-12-29T03:02:25.925077Z  0         retry-after: shop.Mailer.on: org.eeoutbox.RetryAfterException: The provider limits our rate.
+                    01a2bfbf-4f53-7b1e-9c0d-3e5a7d214b68  orders   mailer    order c4a8420e-63a9-4e91-bdd7-7a42995e1513  1         order.placed  2026-12-29T03:01:55.907574Z  retry-after, due at 2026-12-29T03:02:25.925077Z  0         retry-after: shop.Mailer.on: org.eeoutbox.RetryAfterException: The provider limits our rate.
                     """);
 
             shop.call("FakeMailProvider", "failWith", new UncheckedIOException(new ConnectException()));
             shop.call("Orders", "place", TOTAL);
             shop.eventually(() -> assertThat(shop.outboxctl("outboxctl find --state waiting"))
-                    .containsPattern("retry-after until .*ConnectException"));
+                    .containsPattern("retry-after, due at .*ConnectException"));
             shop.assertRows("SELECT COUNT(*) FROM invoice", "4");
         }
     }

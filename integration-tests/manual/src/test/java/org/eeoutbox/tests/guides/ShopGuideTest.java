@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Matcher;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +113,7 @@ class ShopGuideTest {
             Files.delete(outage);
             shop.assertPrinted(FAILURES.block("text", "OUTBOX-362"));
 
-            repairAPoisonEvent(shop);
+            repairAPoisonEvent(shop, REPAIRING.block("console", "find"), Map.of());
 
             shop.call("Orders", "place", Tutorial.TOTAL.negate());
             shop.outboxctl(REPAIRING.block("sh", "discard").replace("$EVENT", shop.listedId()));
@@ -120,21 +122,52 @@ class ShopGuideTest {
         }
     }
 
-    private void repairAPoisonEvent(Application shop) throws Exception {
+    @Test
+    void anEncryptedEventIsRepairedAndDiscardedByTheSameSteps() throws Exception {
+        String keys = "2026a:" + Tutorial.KEY;
+        Project project = shop().edit("OrderPlaced", "BigDecimal total", "@org.eeoutbox.Sensitive BigDecimal total")
+                .properties("outbox.payload.keys=" + keys);
+        try (Application shop = project.deploy()) {
+            shop.startNode();
+            String find =
+                    REPAIRING.block("console", "find").replace("The total is negative.", "PermanentFailureException…");
+
+            String printed = repairAPoisonEvent(shop, find, Map.of("OUTBOX_PAYLOAD_KEYS", keys));
+            shop.call("Orders", "place", Tutorial.TOTAL.negate());
+            printed += shop.outboxctl(REPAIRING.block("sh", "discard").replace("$EVENT", shop.listedId()));
+
+            shop.assertSession(localStatus(MONITORING));
+            shop.assertRows(
+                    "SELECT DISTINCT content_type FROM outbox_published WHERE type = 'order.placed'",
+                    AesGcmProtector.CONTENT_TYPE);
+            assertThat(printed)
+                    .contains("order.placed of order", "at shop.Billing.", "was repaired")
+                    .doesNotContain("orders@", "copy", "10^15", "The total is negative.")
+                    .doesNotContain(shop.rows("SELECT event_id FROM outbox_audit"));
+            assertThat(Guide.read("docs/" + REPAIRING.name()))
+                    .contains("OUTBOX_PAYLOAD_KEYS")
+                    .doesNotContain("copy");
+        }
+    }
+
+    /** Returns what the commands have printed. */
+    private String repairAPoisonEvent(Application shop, String find, Map<String, String> environment) throws Exception {
         Object order = shop.call("Orders", "place", Tutorial.TOTAL.negate());
         shop.call("Orders", "cancel", order, "mistake");
         shop.assertSession(localStatus(REPAIRING));
-        shop.assertSession(REPAIRING.block("console", "find"));
+        shop.assertSession(find);
 
         String id = shop.listedId();
-        shop.outboxctl(inFolder(REPAIRING.block("sh", "show")).replace("$EVENT", id));
+        String shown = shop.outboxctl(inFolder(REPAIRING.block("sh", "show")).replace("$EVENT", id), environment);
+        assertThat(shown.lines()).hasSizeLessThanOrEqualTo(24);
         Files.writeString(
                 folder.resolve("repaired.json"),
                 Files.readString(folder.resolve("event.json")).replace(":-", ":"));
-        String afterSed = REPAIRING.block("sh", "republish").split("\n", 2)[1];
-        shop.outboxctl(inFolder(afterSed).replace("$EVENT", id));
+        String afterSed = REPAIRING.block("sh", "retry").split("\n", 2)[1];
+        String changed = shop.outboxctl(inFolder(afterSed).replace("$EVENT", id), environment);
 
         shop.assertRows("SELECT total FROM invoice WHERE cancelled", "19.99");
+        return shown + changed;
     }
 
     @Test

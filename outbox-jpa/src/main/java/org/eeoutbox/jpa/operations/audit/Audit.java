@@ -69,7 +69,7 @@ public final class Audit {
             columns.put("aggregateid", aggregate.id());
         }
         columns.put("event_id", decision.eventId());
-        columns.put("detail", ReleasedSentences.detail(decision.done(), decision.explanation()));
+        columns.put("detail", ReleasedSentences.detail(decision.done(), decision.detail()));
         decision.skipped().ifPresent(copy -> copy.addTo(columns));
         if (decision.originId().isPresent() && session.hasVersion(ORIGIN_ID_VERSION)) {
             columns.put("origin_id", decision.originId().get());
@@ -100,16 +100,8 @@ public final class Audit {
         return Copies.isCopy(event) ? OptionalLong.empty() : event.sequence();
     }
 
-    /** Begins an explanation with a row's event and, for a copy, its consumer. */
-    public static String subject(Session session, AggregateKey aggregate, UUID row) throws SQLException {
-        return "Event " + originId(session, aggregate, row).orElse(row.toString())
-                + ParkingChannel.parse(aggregate.channel())
-                        .map(parked -> " for the consumer '" + parked.consumer() + "'")
-                        .orElse("");
-    }
-
     /** What the audit records as the id of the event that a copy was made of. Empty for any other event. */
-    private static Optional<String> originId(Session session, AggregateKey aggregate, UUID copy) throws SQLException {
+    static Optional<String> originId(Session session, AggregateKey aggregate, UUID copy) throws SQLException {
         return Copies.isCopy(aggregate.channel())
                 ? originId(session.events().headers(copy), aggregate)
                 : Optional.empty();

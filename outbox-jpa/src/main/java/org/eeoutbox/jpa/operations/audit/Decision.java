@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * What an operation has come to, for its caller and for the audit.
  *
  * @param done false if the operation was rejected and has changed nothing
+ * @param explanation for the caller
+ * @param detail the explanation as the audit stores it
  * @param originId for a parked copy, the id of the event that was received
  * @param discarded the event that was deleted, of which only the audit keeps type and sequence
  * @param request the arguments of a request to reprocess
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Decision(
         boolean done,
         String explanation,
+        String detail,
         @Nullable AggregateKey aggregate,
         @Nullable UUID eventId,
         Optional<SkippedCopy> skipped,
@@ -31,6 +34,7 @@ public record Decision(
     public Decision(boolean done, String explanation, @Nullable AggregateKey aggregate, @Nullable UUID eventId) {
         this(
                 done,
+                explanation,
                 explanation,
                 aggregate,
                 eventId,
@@ -50,22 +54,37 @@ public record Decision(
 
     public Decision followedBy(String sentence) {
         return new Decision(
-                done, explanation + " " + sentence, aggregate, eventId, skipped, originId, discarded, request);
+                done,
+                explanation + " " + sentence,
+                detail + " " + sentence,
+                aggregate,
+                eventId,
+                skipped,
+                originId,
+                discarded,
+                request);
+    }
+
+    /** Gives the caller other words than the audit. */
+    public Decision shownAs(String text) {
+        return new Decision(done, text, detail, aggregate, eventId, skipped, originId, discarded, request);
     }
 
     public Decision skipping(Optional<SkippedCopy> copy) {
-        return new Decision(done, explanation, aggregate, eventId, copy, originId, discarded, request);
+        return new Decision(done, explanation, detail, aggregate, eventId, copy, originId, discarded, request);
     }
 
     public Decision withOrigin(Optional<String> original) {
-        return new Decision(done, explanation, aggregate, eventId, skipped, original, discarded, request);
+        return new Decision(done, explanation, detail, aggregate, eventId, skipped, original, discarded, request);
     }
 
     public Decision discarding(EventInfo event) {
-        return new Decision(done, explanation, aggregate, eventId, skipped, originId, Optional.of(event), request);
+        return new Decision(
+                done, explanation, detail, aggregate, eventId, skipped, originId, Optional.of(event), request);
     }
 
     public Decision answering(Request asked) {
-        return new Decision(done, explanation, aggregate, eventId, skipped, originId, discarded, Optional.of(asked));
+        return new Decision(
+                done, explanation, detail, aggregate, eventId, skipped, originId, discarded, Optional.of(asked));
     }
 }

@@ -50,10 +50,10 @@ public final class ReleasedSentences {
         return !entry.detail().orElse("").startsWith(REJECTED);
     }
 
-    /** The beginning of a discard's explanation. */
-    public static String discard(EventInfo event) {
+    /** The beginning of a discard's detail. The id is only for people, and must have no white space. */
+    public static String discard(UUID id, EventInfo event) {
         OptionalLong sequence = Audit.ownSequence(event);
-        return "Event " + event.id() + " of type " + event.type()
+        return "Event " + id + " of type " + event.type()
                 + (sequence.isPresent() ? " with sequence " + sequence.getAsLong() : "")
                 + " is deleted and will not be sent";
     }

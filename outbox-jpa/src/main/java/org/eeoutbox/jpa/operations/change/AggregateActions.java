@@ -4,8 +4,9 @@ import java.sql.SQLException;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.audit.NamedEvent;
 import org.eeoutbox.jpa.operations.audit.SkippedCopy;
 import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -31,7 +32,7 @@ public final class AggregateActions {
         LocatedEvent row = session.events().live(id).orElse(null);
         if (row == null || row.info().state() == EventState.PENDING) {
             return Decision.rejected(
-                    "The aggregate " + aggregate + " is blocked by event " + id
+                    "The aggregate " + EventWords.aggregate(aggregate) + " is blocked by event " + id
                             + ", which is neither waiting nor quarantined. Skip it to unblock the aggregate.",
                     aggregate,
                     id);
@@ -42,17 +43,17 @@ public final class AggregateActions {
         if (EventActions.waitsFor(row.info(), Waiting.RUNNING)) {
             // If the event were due, another node would call its consumer a second time.
             return Decision.rejected(
-                    "A consumer is processing event " + id
+                    "A consumer is processing event " + NamedEvent.auditedId(session, aggregate, id)
                             + ". To interrupt the call, repair, skip or discard the event.",
                     aggregate,
                     id);
         }
-        String subject = Audit.subject(session, aggregate, id);
+        NamedEvent event = NamedEvent.read(session, row.info());
         boolean moved = session.transitions(row.shardId()).makeDue(id);
         String soon = session.soon(aggregate.channel());
         return moved
-                ? Decision.done(row, subject + " will be retried " + soon + ", followed by its successors.")
-                : Decision.rejected(subject + " is already due and will be published " + soon + ".", aggregate, id);
+                ? event.done("will be retried " + soon + ", followed by its successors.")
+                : event.rejected("is already due and will be published " + soon + ".");
     }
 
     /** Quarantines the event that blocks an aggregate, and unblocks its successors. */
@@ -64,7 +65,9 @@ public final class AggregateActions {
         }
         if (!id.equals(event)) {
             return Decision.rejected(
-                    "The aggregate " + aggregate + " is blocked by event " + id + ", not by " + event + ".",
+                    "The aggregate " + EventWords.aggregate(aggregate) + " is blocked by event "
+                            + NamedEvent.auditedId(session, aggregate, id) + ", not by "
+                            + NamedEvent.auditedId(session, aggregate, event) + ".",
                     aggregate,
                     event);
         }
@@ -74,9 +77,11 @@ public final class AggregateActions {
         String freed = EventActions.withPending(
                         session.transitions(shard.orElseThrow()).skip(aggregate, id), pending)
                 .describe();
-        String explanation = Audit.subject(session, aggregate, id)
-                + " was skipped and is quarantined; events unblocked: " + freed + ".";
-        return new Decision(/* done= */ true, explanation, aggregate, id).skipping(copy);
+        String skipped = "was skipped and is quarantined; events unblocked: " + freed + ".";
+        if (row == null) {
+            return new Decision(/* done= */ true, "Event " + id + " " + skipped, aggregate, id);
+        }
+        return NamedEvent.read(session, row.info()).done(skipped).skipping(copy);
     }
 
     private static Decision notBlocked(Session session, AggregateKey aggregate) throws SQLException {
@@ -84,6 +89,7 @@ public final class AggregateActions {
         String advice = !owners.isEmpty() && session.hasTenants()
                 ? "Name its tenant if you mean one of " + TenantRows.list(owners) + "."
                 : "If its first pending event is stuck, repair or discard that event.";
-        return Decision.rejected("The aggregate " + aggregate + " is not blocked. " + advice, aggregate, null);
+        return Decision.rejected(
+                "The aggregate " + EventWords.aggregate(aggregate) + " is not blocked. " + advice, aggregate, null);
     }
 }

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.audit.NamedEvent;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
@@ -75,8 +76,8 @@ public final class BulkRetry {
             if (row != null
                     && row.info().waiting().equals(listed.info().waiting())
                     && session.transitions(shard).makeDue(row.id())) {
-                String detail = Audit.subject(session, row.aggregate(), row.id()) + " is due for its retry.";
-                Audit.writeWithOrigin(session, "retry", intent, Decision.done(row, detail));
+                Decision due = NamedEvent.read(session, row.info()).done("is due for its retry.");
+                Audit.writeWithOrigin(session, "retry", intent, due);
                 changed++;
             }
         }
@@ -89,9 +90,7 @@ public final class BulkRetry {
             text.append(" Already due, or tried meanwhile: " + (matched - done) + ".");
         }
         for (String channel : channels) {
-            if (session.isRelayPaused(channel) || session.stoppedChannels().containsKey(channel)) {
-                text.append(" Those of '" + channel + "' are retried " + session.soon(channel) + ".");
-            }
+            session.pauseNote(channel).ifPresent(note -> text.append(" " + note));
         }
         if (circuitOpen) {
             text.append(" Some wait for an open circuit breaker, which only a successful call closes."
@@ -101,8 +100,9 @@ public final class BulkRetry {
     }
 
     private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
-        String text = "No matching event waits for a retry. Quarantined events need 'republish'."
-                + " A broker's message that is not parked waits in its node's memory, and a restart retries it.";
+        String text =
+                "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'republish'."
+                        + " A broker's message that is not parked waits in its node's memory, and a restart retries it.";
         if (criteria.consumer().isPresent() && !session.hasVersion(DiagnosisColumns.CONSUMER_VERSION)) {
             return text
                     + " On this schema version a consumer matches only parked events, so select the others by their channel.";

@@ -4,7 +4,6 @@ import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +85,7 @@ public final class CatchUp {
                 "find the consumer's types", session -> new RolloutTable(session.sql()).types(channel, consumer));
         Instant start = operator.now();
         EventQuery query =
-                ofTypes(ofTypes(EventQuery.of(criteria), types), selected).and("e.published_at <= ?", start);
+                EventQuery.of(criteria).ofTypes(types).ofTypes(selected).and("e.published_at <= ?", start);
         OvertakenEvents overtaken = new OvertakenEvents(operator, channel, consumer);
         query.forEachPage(operator, PAGE, rows -> {
             List<EventInfo> events = rows.stream().map(LocatedEvent::info).toList();
@@ -109,12 +108,6 @@ public final class CatchUp {
         return new CatchUpReport(
                 new BulkOutcome(matched, done, passedOver),
                 intent.dryRun() ? OptionalLong.of(overtaken.count()) : OptionalLong.empty());
-    }
-
-    private static EventQuery ofTypes(EventQuery query, Collection<String> types) {
-        return types.isEmpty()
-                ? query
-                : query.and("e.type IN (" + Sql.repeat("?", types.size()) + ")", types.toArray());
     }
 
     private void requireInbox(Sql sql) throws SQLException {

@@ -104,10 +104,13 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         String oldNodes = paused && Migrations.wasUpgradedTo(session.sql(), SubscriptionTable.SCHEMA_VERSION)
                 ? " Nodes of release 5 and earlier ignore the pause."
                 : "";
+        String channelPaused = !paused && session.isRelayPaused(channel)
+                ? " The channel itself is still paused, so new events wait until you resume that too."
+                : "";
         return new Outcome(
                 true,
                 state + " now. " + (paused ? afterPause(found.get(), others) : afterResume(found.get(), others))
-                        + oldNodes + idle);
+                        + oldNodes + channelPaused + idle);
     }
 
     private boolean isOfChannel(Row row) {

@@ -2,13 +2,14 @@ package org.eeoutbox.jpa.operations.change;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Fragment;
-import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.audit.NamedEvent;
 import org.eeoutbox.jpa.operations.tables.Blocks;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -38,10 +39,10 @@ public final class EventActions {
     /** Gives a quarantined event, or one that awaits a retry, all its attempts again, beginning now. */
     public static Decision republish(Session session, UUID id) throws SQLException {
         LocatedEvent row = locked(session, id);
-        if (row != null && awaitsRetry(row.info())) {
+        if (row != null && (awaitsRetry(row.info()) || backsOff(session, row.info()))) {
             session.transitions(row.shardId()).restartAttempts(id);
             String soon = session.soon(row.aggregate().channel());
-            return Decision.done(row, Audit.subject(session, row.aggregate(), id) + " will be retried " + soon + ".");
+            return NamedEvent.read(session, row.info()).done("will be retried " + soon + ".");
         }
         return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
     }
@@ -50,14 +51,13 @@ public final class EventActions {
     public static Decision republish(Session session, LocatedEvent row) throws SQLException {
         boolean blocks = isBlocker(session, row);
         boolean skipped = !blocks && row.info().sequence().isPresent();
-        String subject = Audit.subject(session, row.aggregate(), row.id());
+        NamedEvent event = NamedEvent.read(session, row.info());
         session.transitions(row.shardId()).requeue(row.id(), skipped ? Waiting.REPLAY : Waiting.RETRY);
-        String retried =
-                subject + " will be retried " + session.soon(row.aggregate().channel());
+        String retried = "will be retried " + session.soon(row.aggregate().channel());
         if (skipped) {
-            return Decision.done(row, retried + ", out of order: its aggregate has skipped it.");
+            return event.done(retried + ", out of order: its aggregate has skipped it.");
         }
-        return Decision.done(row, retried + (blocks ? ", followed by its successors." : "."));
+        return event.done(retried + (blocks ? ", followed by its successors." : "."));
     }
 
     /** Deletes an event that is quarantined, awaits a retry, is its aggregate's next one, or waits without blocking another. */
@@ -118,13 +118,19 @@ public final class EventActions {
                         || session.isRelayPaused(row.aggregate().channel()))) {
             return rejected(session, id, row);
         }
+        boolean same = change.changesNothing(row.info());
         Optional<String> changes = change.applyTo(row.info());
         if (changes.isEmpty()) {
             return rejected(session, id, null);
         }
         session.transitions(row.shardId()).announceRepair();
-        return Decision.done(
-                row, Audit.subject(session, row.aggregate(), id) + " was repaired: " + changes.get() + ".");
+        NamedEvent event = NamedEvent.read(session, row.info());
+        if (same) {
+            // This still counts as done, so that a script can repeat its repair.
+            return event.done("is unchanged, because the new content is the same as the stored content.");
+        }
+        return event.done("was repaired: " + changes.get() + "."
+                + (isQuarantined(row.info()) ? " It stays quarantined until you retry it." : ""));
     }
 
     /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
@@ -190,19 +196,31 @@ public final class EventActions {
                         .isPresent();
     }
 
+    /** Whether an event's retry is not due yet. Its failure may have used no attempt, as a diverted event's first one does not. */
+    private static boolean backsOff(Session session, EventInfo event) throws SQLException {
+        Instant due = event.waiting().flatMap(EventInfo.Waiting::until).orElse(Instant.MIN);
+        return event.hasFailed()
+                && waitsFor(event, Waiting.RETRY)
+                && due.isAfter(session.sql().now());
+    }
+
     /** Says where the event is instead. */
     private static Decision rejected(Session session, UUID id, @Nullable LocatedEvent live) throws SQLException {
         if (live != null) {
-            return Decision.rejected(
-                    Audit.subject(session, live.aggregate(), id) + " " + describeState(session, live.info()) + ".",
-                    live.aggregate(),
-                    id);
+            return NamedEvent.read(session, live.info()).rejected(describeState(session, live.info()) + ".");
         }
         List<EventInfo> copies = session.copies().unpublished(id.toString());
-        String parked = copies.isEmpty()
-                ? ""
-                : " It is parked, so name the consumer, or use the ID of its copy: " + Copies.list(copies) + ".";
+        String parked =
+                copies.isEmpty() ? "" : " It is parked, so name the consumer: " + Copies.consumers(copies) + ".";
         Optional<LocatedEvent> row = session.events().anywhere(id);
+        if (row.isEmpty() && !copies.isEmpty()) {
+            return Decision.rejected("Event " + id + " was received here." + parked, null, id);
+        }
+        if (row.isPresent() && Copies.isCopy(row.get().info())) {
+            Decision delivered = NamedEvent.read(session, row.get().info())
+                    .rejected(describeState(session, row.get().info()) + ".");
+            return Decision.rejected(delivered.detail(), null, id).shownAs(delivered.explanation());
+        }
         String state = row.isPresent()
                 ? describeState(session, row.get().info())
                 : "is not in the outbox"
@@ -221,6 +239,9 @@ public final class EventActions {
                 EventInfo.Waiting waiting = event.waiting().orElseThrow();
                 yield "is not quarantined but waiting (" + waiting.reason()
                         + waiting.until().map(time -> ", due at " + time).orElse("") + ")"
+                        + (waitsFor(event, Waiting.BLOCKED)
+                                ? ". Retry or discard the earlier event that blocks its aggregate"
+                                : "")
                         + (isRepairable(event) ? "" : PAUSE_TO_REPAIR);
             }
             case QUARANTINED -> "is quarantined";

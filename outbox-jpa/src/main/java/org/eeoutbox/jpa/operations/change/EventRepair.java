@@ -4,6 +4,7 @@ import static org.eeoutbox.jpa.schema.EventColumns.ALL;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,29 @@ record EventRepair(Session session, Repair repair) {
                 && (repair.payloadChanges() ? repair.payload() : stored.payload())
                         .filter(payload -> !AesGcmProtector.isEnvelope(payload))
                         .isPresent();
+    }
+
+    /** Whether the event already has the new content. Replacing damaged headers is always a change. */
+    boolean changesNothing(EventInfo event) throws SQLException {
+        EventContent stored = session.events().content(event.id()).orElse(null);
+        if (stored == null || !repair.contentType().orElse(stored.contentType()).equals(stored.contentType())) {
+            return false;
+        }
+        if (repair.payloadChanges()
+                && !Arrays.equals(
+                        repair.payload().orElse(null), stored.payload().orElse(null))) {
+            return false;
+        }
+        if (repair.headers().isEmpty() && repair.headerChanges().isEmpty()) {
+            return true;
+        }
+        Map<String, String> before;
+        try {
+            before = Headers.fromColumn(stored.headers().orElse(null));
+        } catch (OutboxStoreException damaged) {
+            return false;
+        }
+        return headers(event, stored.headers(), before).equals(before);
     }
 
     /** The caller holds the shard's lock. Returns a list of the changes, or nothing if a late ack has removed the row. */

@@ -59,6 +59,6 @@ record RepairedTenant(Session session, EventInfo event) {
                 + (event.tenant().isPresent()
                         ? "Omit the header; the event keeps its tenant."
                         : "To give the event a tenant, let Tenants.derive find it, for example in a header of your"
-                                + " own, and republish the event."));
+                                + " own, and retry the event."));
     }
 }

@@ -55,7 +55,7 @@ public final class Replay {
         // A replayed event is published again, and must not match a second time.
         Instant start = operator.now();
         BulkCounts counts = new BulkCounts("pending, waiting or quarantined already, or found twice");
-        withoutCopies(EventQuery.of(criteria).and("e.published_at <= ?", start)).forEachPage(operator, PAGE, rows -> {
+        selection(operator, criteria).and("e.published_at <= ?", start).forEachPage(operator, PAGE, rows -> {
             Instant due = start.plus(PACE.multipliedBy(pages++));
             int copied = operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
             progress.accept(counts.add(rows.size(), copied));
@@ -67,9 +67,9 @@ public final class Replay {
         return counts.outcome();
     }
 
-    /** Copies match only by their channel, their consumer or their id. A consumer would otherwise get an event twice, or one that was never published here. */
-    private EventQuery withoutCopies(EventQuery query) {
-        EventCriteria criteria = query.criteria();
+    /** The events that a replay sends. Copies match only by their channel, their consumer or their id. A consumer would otherwise get an event twice, or one that was never published here. */
+    public static EventQuery selection(Operator operator, EventCriteria criteria) {
+        EventQuery query = EventQuery.of(criteria);
         if ((criteria.channel().isPresent() && !criteria.includesParked())
                 || criteria.consumer().isPresent()
                 || criteria.id().isPresent()) {

@@ -236,12 +236,12 @@ public final class Reprocess {
         List<Fragment> selects = new ArrayList<>();
         for (StateTable table : StateTable.LIVE) {
             int quarantined = table == StateTable.QUARANTINED ? 1 : 0;
-            selects.add(Fragment.of("SELECT id, " + quarantined + " AS quarantined, format FROM " + table.tableName())
+            selects.add(Fragment.of("SELECT " + quarantined + " AS quarantined, format FROM " + table.tableName())
                     .where(condition));
         }
         Sql.Mapper<String> mapper = row -> stillThere(
-                (row.getInt("format") >= ReprocessRequest.FORMAT ? "The earlier request " : "The parked copy ")
-                        + sql.uuid(row, "id") + " on " + channel,
+                (row.getInt("format") >= ReprocessRequest.FORMAT ? "The earlier request to reprocess event " : "Event ")
+                        + id + " for the consumer '" + name + "'",
                 row.getInt("quarantined") == 1);
         Optional<String> obstacle = sql.first(mapper, Fragment.join(" UNION ALL ", selects));
         if (obstacle.isPresent()) {
@@ -251,7 +251,7 @@ public final class Reprocess {
 
     private static String stillThere(String what, boolean quarantined) {
         return quarantined
-                ? what + " is quarantined. Republish or discard it."
+                ? what + " is quarantined. Retry or discard it."
                 : what + " is still to be delivered. Wait for that, or discard it.";
     }
 
@@ -300,11 +300,11 @@ public final class Reprocess {
         return "The consumer '" + name + "' will process event " + id + " again " + session.soon(channelOf(consumer))
                 + ", so its effect will happen again, possibly after that of later events."
                 + (consumer.idempotent() ? "" : " It is not @Idempotent, so a crash can repeat the call.")
-                + (source.id().equals(id) ? "" : " It gets the content of its last copy, " + source.id() + ".")
+                + (source.id().equals(id) ? "" : " It gets the content that was last parked for it, with any repairs.")
                 + (!Copies.isCopy(source) && wasDiscarded(consumer)
                         ? " It gets the event as it was published, without the repairs of its discarded copy."
                         : "")
-                + (dryRun ? "" : " The request is event " + request + " on " + channelOf(consumer) + ".");
+                + (dryRun ? "" : " The request is event " + request + " and can be discarded until it runs.");
     }
 
     private static String channelOf(ServedConsumer consumer) {

@@ -30,10 +30,22 @@ public final class StoreActions {
         String state = "The channel '" + channel + "' is " + (paused ? "paused" : "not paused");
         return operator.run(action + " the channel " + channel, intent.dryRun(), session -> {
             boolean changed = session.sql().update(update, channel) > 0;
-            Outcome outcome = new Outcome(changed, changed ? state + " now." : whyNot(session, channel, state));
+            Outcome outcome = new Outcome(
+                    changed,
+                    changed ? state + " now." + limitation(session, channel, paused) : whyNot(session, channel, state));
             Audit.write(session, action, intent, channel, outcome);
             return outcome;
         });
+    }
+
+    /** Why a pause or a resume has no effect although it was stored; empty if it has one. */
+    private static String limitation(Session session, String channel, boolean paused) throws SQLException {
+        if (!paused) {
+            return session.pauseNote(channel).map(" "::concat).orElse("");
+        }
+        return session.isRelayPaused(channel)
+                ? ""
+                : " That does not stop its events, which an external reader publishes. Pause that reader instead.";
     }
 
     private static String whyNot(Session session, String channel, String state) throws SQLException {

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.Audit;
@@ -219,11 +220,16 @@ public final class UnpublishedDiscard {
             deletedByState.forEach((state, count) -> states.add(count + " " + state));
             notes.add(states.toString());
         }
+        if (matched == 0 && remaining.isEmpty()) {
+            notes.add("No unpublished event matches. Published events cannot be discarded.");
+        }
         notes.addAll(remaining);
         for (String channel : channels) {
             if (!session.isRelayPaused(channel) && !session.stoppedChannels().containsKey(channel)) {
-                notes.add("The channel '" + channel
-                        + "' is not paused, so matching events can be delivered before they are deleted.");
+                String subject = ParkingChannel.parse(channel)
+                        .map(parked -> "The consumer '" + parked.consumer())
+                        .orElse("The channel '" + channel);
+                notes.add(subject + "' is not paused, so matching events can be delivered before they are deleted.");
             }
         }
         if (gaps > 0) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
@@ -62,7 +63,7 @@ public record EventEraser(Operator operator, Intent intent) {
             if (live.isPresent()) {
                 return new Erasure(
                         false,
-                        (event.id().equals(id) ? "Event " + id : "The parked copy " + Copies.list(List.of(event)))
+                        "Event " + id + EventWords.forConsumer(event.aggregate().channel())
                                 + " is unpublished or being replayed, so nothing was erased. Repair or discard it first.",
                         Map.of(StateTable.of(live.get().info().state()).tableName(), 1L));
             }

@@ -100,6 +100,15 @@ public record Copies(Sql sql) {
         return new ParkedEvent(copy, name.channel(), name.consumer(), originalId);
     }
 
+    /** Names the consumers of some copies in a message. */
+    public static String consumers(List<EventInfo> copies) {
+        return copies.stream()
+                .flatMap(copy -> ParkingChannel.parse(copy.aggregate().channel()).stream())
+                .map(parked -> "'" + parked.consumer() + "'")
+                .distinct()
+                .collect(Collectors.joining(" or "));
+    }
+
     /** Names copies in a message. */
     public static String list(List<EventInfo> copies) {
         return copies.stream()

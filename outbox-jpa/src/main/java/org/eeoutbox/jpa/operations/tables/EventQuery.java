@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations.tables;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,11 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
 
     public EventQuery and(String text, Object... values) {
         return new EventQuery(criteria, condition.and(text, values));
+    }
+
+    /** Selects only the events of some types, or all if none is given. */
+    public EventQuery ofTypes(Collection<String> types) {
+        return types.isEmpty() ? this : new EventQuery(criteria, condition.and(Fragment.in("e.type", types)));
     }
 
     /** Reads the page that follows a cursor, or the first one. */

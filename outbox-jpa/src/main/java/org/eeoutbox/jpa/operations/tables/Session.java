@@ -5,8 +5,10 @@ import java.sql.Savepoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
@@ -125,6 +127,15 @@ public final class Session {
         return sql.exists("SELECT 1 FROM outbox_channel WHERE channel = ? AND paused_since IS NOT NULL", channel)
                 ? "once the channel '" + channel + "' is resumed"
                 : "now";
+    }
+
+    /** A sentence that says which pause holds up a channel's events, if one does. */
+    public Optional<String> pauseNote(String channel) throws SQLException {
+        if (!isRelayPaused(channel) && !stoppedChannels().containsKey(channel)) {
+            return Optional.empty();
+        }
+        String name = ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
+        return Optional.of("The events of '" + name + "' are delivered only " + soon(channel) + ".");
     }
 
     /** The channels that no relay claims because a running consumer is paused. */

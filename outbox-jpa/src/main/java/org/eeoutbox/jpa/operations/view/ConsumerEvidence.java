@@ -190,8 +190,7 @@ record ConsumerEvidence(String name, EventFacts event, boolean named, boolean of
 
     private static String duplicate(LinkedRow copy) {
         return copy.info().state() == EventState.QUARANTINED
-                ? " A duplicate of it is quarantined, and can block later events: discard "
-                        + copy.info().id() + "."
+                ? " A duplicate of it is quarantined, and can block later events: discard it for this consumer."
                 : " A copy is still parked, and will be a duplicate.";
     }
 

@@ -57,7 +57,7 @@ public final class StrandedCopies {
                         "OUTBOX-354 The channel '" + parked.channel() + "' has parked events of '" + parked.consumer()
                                 + "' that are quarantined, and this deployment no longer has 'outbox.consumer."
                                 + parked.channel()
-                                + ".on-failure=park'. Later events of their aggregates overtake them. Republish or"
+                                + ".on-failure=park'. Later events of their aggregates overtake them. Retry or"
                                 + " discard them.");
             }
         }

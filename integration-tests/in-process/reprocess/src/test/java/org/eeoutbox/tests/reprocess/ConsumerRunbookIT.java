@@ -150,7 +150,7 @@ class ConsumerRunbookIT extends Releases {
         assertThat(run("show", id)).contains("The quantity must be positive");
         Files.writeString(file, Files.readString(file).replace("-2", "2"));
         run("repair", id);
-        run("republish", id);
+        run("retry", id);
         awaitRows("effect WHERE name LIKE 'billing %'", 2);
         fixBilling();
         run("republish");

@@ -284,7 +284,7 @@ abstract class ReprocessContract extends Deployed {
         UUID copy = quarantined(BILLING);
         assertThat(operations.stackTrace(copy).orElseThrow())
                 .contains("Shop$Billing.placed(Shop.java:", "Caused by: java.lang.ArithmeticException");
-        assertRefused(id, "billing", "The parked copy " + copy, "is quarantined");
+        assertRefused(id, "billing", "Event " + id + " for the consumer 'billing'", "is quarantined");
         assertRefused(copy, "billing", "is quarantined");
         new OperationsDatabase(database.operator, database.schema)
                 .inspectAs("vera")
@@ -359,7 +359,7 @@ abstract class ReprocessContract extends Deployed {
         UUID request = quarantined(BILLING);
         assertThat(operations.stackTrace(request).orElseThrow())
                 .contains("no such quantity", "Shop$Billing.placed(Shop.java:", "ArithmeticException: of order 7");
-        assertRefused(id, "billing", "The earlier request " + request, "is quarantined");
+        assertRefused(id, "billing", "The earlier request to reprocess event " + id, "is quarantined");
 
         Shop.billing = event -> {};
         operations.republish(request, WHY);
