@@ -43,7 +43,7 @@ final class ConsoleTour {
                 Its login            admin / %2$s
 
                 Bob's second receipt has an invalid address, and blocks two more. Find it in the
-                console's quarantine, repair and republish it, and see all four arrive in order:
+                console's quarantine, repair and retry it, and see all four arrive in order:
 
                   curl http://localhost:%1$s/api/receipts/bob""".formatted(api.getPort(), password);
     }

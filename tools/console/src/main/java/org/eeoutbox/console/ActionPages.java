@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.operations.AuditEntry;
@@ -92,8 +93,27 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                         .with("headers", content.headers()));
         html.put("ciphertext", isCiphertext(content.contentType(), content.encoding()));
         html.put("shellReason", ShellWord.of(Log.oneLine(in.optional("reason").orElse(""))));
+        backend.operations.show(in.id()).ifPresent(row -> nameForShell(row.event()));
         html.put("title", "Payload");
         html.finish(200, "content");
+    }
+
+    /** Uses the event's own ID where outboxctl finds exactly this row by it. Another producer's ID may not suit a file's name. */
+    private void nameForShell(EventInfo row) {
+        ListedEvent listed = new Queries(backend).finder().listed(row);
+        String channel = row.aggregate().channel();
+        boolean byConsumer = !listed.channel().equals(channel)
+                && listed.eventId().matches("\\p{Alnum}[\\w-]{0,99}")
+                && ParkingChannel.holds(channel, Optional.empty(), listed.consumer())
+                && backend.operations.parked(listed.eventId()).stream()
+                        .filter(copy -> listed.consumer().equals(Optional.of(copy.consumer())))
+                        .map(copy -> copy.event().id())
+                        .toList()
+                        .equals(List.of(row.id()));
+        html.put("shellId", byConsumer ? listed.eventId() : row.id());
+        html.put(
+                "shellConsumer",
+                byConsumer ? " --consumer=" + ShellWord.of(listed.consumer().orElseThrow()) : "");
     }
 
     private static boolean isCiphertext(String contentType, String encoding) {
@@ -145,6 +165,16 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         }
     }
 
+    /** Shows a channel of parked events as its two parts. */
+    private static Map<String, String> withConsumer(Parameters target) {
+        Map<String, String> shown = new LinkedHashMap<>(target.values());
+        target.optional("channel").flatMap(ParkingChannel::parse).ifPresent(parked -> {
+            shown.put("channel", parked.channel());
+            shown.putIfAbsent("consumer", parked.consumer());
+        });
+        return shown;
+    }
+
     /** The target travels in the form's URL, because browsers alter line breaks in fields. */
     private void describe(Parameters in) {
         Parameters target = target(in);
@@ -159,7 +189,7 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         html.put("bulk", action.isBulk());
         html.put("countsFirst", action.countsFirst());
         html.put("irreversible", action.isIrreversible());
-        html.put("target", target.values());
+        html.put("target", withConsumer(target));
         html.put("targetQuery", target.query());
         html.put("submitTo", (action == OperatorAction.REPAIR ? OperatorAction.REVEAL : action).path());
     }

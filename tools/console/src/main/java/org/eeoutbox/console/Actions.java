@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.DiscardReport;
@@ -23,7 +25,7 @@ import org.eeoutbox.operations.Outcome;
 /** Runs actions. Even long ones stay on the request's thread, where the container knows the caller and the roles. */
 record Actions(Backend backend) {
 
-    /** {@code affected} is filled in the last step of a republish or a discard, and {@code notes} in that of unpublished events. */
+    /** {@code affected} is filled in the last step of a republish or a discard, and {@code notes} in a last step whose counts need an explanation. */
     record Progress(
             boolean finished,
             long matched,
@@ -61,18 +63,34 @@ record Actions(Backend backend) {
             case RESUME -> operations.resume(in.required("channel"), intent);
             case PAUSE_CONSUMER -> operations.pauseConsumer(in.required("channel"), in.required("consumer"), intent);
             case RESUME_CONSUMER -> operations.resumeConsumer(in.required("channel"), in.required("consumer"), intent);
-            case REPUBLISH_ALL -> changeAll(in, criteria -> operations.republish(criteria, intent, progress));
+            case REPUBLISH_ALL ->
+                explained(
+                        quarantined(in),
+                        () -> changeAll(in, criteria -> operations.republish(criteria, intent, progress)));
             case DISCARD_ALL -> changeAll(in, criteria -> operations.discard(criteria, intent, progress));
             case DISCARD_UNPUBLISHED -> discardUnpublished(in, progress);
             case RETRY_ALL -> operations.retry(in.criteria(EventState.WAITING), intent);
             case REPUBLISH_SELECTED -> changeSelected(in, id -> operations.republish(id, intent));
             case DISCARD_SELECTED -> changeSelected(in, id -> operations.discard(id, intent));
-            case REPLAY -> Progress.of(true, operations.replay(in.criteria(EventState.PUBLISHED), intent, progress));
+            case REPLAY -> replay(in.criteria(EventState.PUBLISHED), intent, progress);
             case REPROCESS -> operations.reprocess(in.id(), in.required("consumer"), intent);
             case ERASE -> erase(in, intent);
             case ERASE_EVENT -> operations.erase(in.id(), intent);
             case RESTART_SEQUENCES -> operations.restartSequences(intent);
         };
+    }
+
+    private Progress replay(EventCriteria events, Intent intent, Consumer<BulkOutcome> progress) {
+        return explained(events, () -> Progress.of(true, backend.operations.replay(events, intent, progress)));
+    }
+
+    private Progress explained(EventCriteria events, Supplier<Progress> sending) {
+        List<String> notes = EffectNotes.beforeSending(backend.inspection, events);
+        Progress last = sending.get();
+        return notes.isEmpty()
+                ? last
+                : new Progress(
+                        true, last.matched(), last.done(), last.passedOver(), last.affected(), Optional.of(notes));
     }
 
     private Progress changeAll(Parameters in, Function<EventCriteria, BulkOutcome> operation) {

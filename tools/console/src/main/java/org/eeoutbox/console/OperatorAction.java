@@ -11,7 +11,7 @@ enum OperatorAction implements ConsoleRoute {
             "id consumer payload encoding contentType headers",
             "Replaces the event's content. You see the stored content first, which the audit log records."),
     REPUBLISH(
-            "Republish",
+            "Retry",
             "id consumer",
             "Retries the event with fresh attempts. The events that it blocks follow in order."),
     DISCARD(
@@ -23,7 +23,7 @@ enum OperatorAction implements ConsoleRoute {
     SKIP(
             "Skip",
             AGGREGATE + " id consumer",
-            "Continues the aggregate without this event, which is kept in quarantine. If you republish it later, it arrives out of order."),
+            "Continues the aggregate without this event, which is kept in quarantine. If you retry it later, it arrives out of order."),
     PAUSE("Pause", "channel", "Stops publishing on all nodes. New events are still stored."),
     RESUME("Resume", "channel", "Restarts publishing on all nodes."),
     PAUSE_CONSUMER(
@@ -32,7 +32,7 @@ enum OperatorAction implements ConsoleRoute {
             "Stops the calls of this consumer on all nodes. Its events are kept, and use no attempts."),
     RESUME_CONSUMER("Resume consumer", "channel consumer", "Restarts the calls of this consumer on all nodes."),
     REPUBLISH_ALL(
-            "Republish all",
+            "Retry all",
             FILTERS + " includeParked all",
             "Retries the matching quarantined events. Remove the cause first."),
     DISCARD_ALL(
@@ -49,7 +49,7 @@ enum OperatorAction implements ConsoleRoute {
             FILTERS + " includeParked",
             "Retries the matching events that have failed, without waiting for their back-off. Remove the cause first, since another failure uses an attempt."),
     REPUBLISH_SELECTED(
-            "Republish selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
+            "Retry selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
     DISCARD_SELECTED(
             "Discard selected",
             "ids until",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.EventCriteria;
@@ -70,6 +71,10 @@ final class Pages implements Frontend {
             html.putAll(result);
             html.put("sequenceNote", SequenceNote.of(result).orElse(null));
             warnOfPrivileges(query, store, in);
+            if (result instanceof Queries.Details details) {
+                html.put("title", EventWords.title(details.event()));
+                html.putAll(EventCards.of(store, details));
+            }
             if (result instanceof AggregateView aggregate) {
                 html.put("events", Finder.blockersFirst(aggregate));
             }

@@ -4,8 +4,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Sequences;
-import org.eeoutbox.operations.AggregateView;
-import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Page;
 
@@ -21,12 +19,6 @@ final class SequenceNote {
     private static Stream<OptionalLong> sequences(Record result) {
         if (result instanceof Queries.Details details) {
             return Stream.of(details.eventSequence());
-        } else if (result instanceof Queries.History history) {
-            return history.items().stream().map(step -> step.event().sequence());
-        } else if (result instanceof AggregateView aggregate) {
-            return Stream.concat(
-                    aggregate.events().stream().map(EventView::sequence),
-                    aggregate.progress().stream().map(progress -> OptionalLong.of(progress.sequence())));
         } else if (result instanceof Page<?> page) {
             return page.items().stream()
                     .map(item -> item instanceof ListedEvent event ? event.eventSequence() : OptionalLong.empty());

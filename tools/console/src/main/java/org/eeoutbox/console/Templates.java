@@ -15,10 +15,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.ConsumerView;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
  * {@code name.label}, {@code channel.parking}, {@code channel.filter}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
- * and {@code event.failed}, {@code group.brief}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
+ * and {@code event.failed}, {@code sequence.ordinal}, {@code group.brief}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -117,6 +119,8 @@ final class Templates {
                 return (value, key) -> encode(value);
             } else if (name.equals("label")) {
                 return (value, key) -> label(value.toString());
+            } else if (context instanceof Long && name.equals("ordinal")) {
+                return (value, key) -> EventWords.isOrdinal(OptionalLong.of((Long) value));
             } else if (context instanceof Instant && name.equals("relative")) {
                 return (value, key) -> relative((Instant) value, Instant.now());
             } else if (context instanceof String && name.equals("traceParts")) {

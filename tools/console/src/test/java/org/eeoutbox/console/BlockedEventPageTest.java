@@ -9,8 +9,12 @@ class BlockedEventPageTest extends EmbeddedConsole {
     private static final String SUCCESSOR = "event?id=" + Tables.SUCCESSOR;
 
     @Test
-    void theBlockerIsNamedByItsSequence() {
-        assertThat(VIEWER.get(SUCCESSOR).text()).contains("Event #2 has blocked this aggregate");
+    void theBlockerIsLinked() {
+        assertThat(VIEWER.get(SUCCESSOR)
+                        .html()
+                        .expectFirst("a:contains(Another event)")
+                        .attr("href"))
+                .endsWith("event?id=" + Tables.POISON);
         assertThat(VIEWER.get("api/" + SUCCESSOR).json().getInt("blockerSequence"))
                 .isEqualTo(2);
     }

@@ -94,7 +94,7 @@ class ByConsumerPagesTest extends EmbeddedConsole {
                 .isEqualTo(400);
         assertThat(TABLES.sql("SELECT id FROM outbox_quarantine")).containsExactly(COPY);
 
-        Reply form = follow(OPERATOR.get("events?channel=orders"), "Republish all");
+        Reply form = follow(OPERATOR.get("events?channel=orders"), "Retry all");
         OPERATOR.submit(OPERATOR.submit(form, REASON), Map.of());
         assertThat(TABLES.sql("SELECT id FROM outbox_quarantine")).isEmpty();
     }
@@ -104,8 +104,8 @@ class ByConsumerPagesTest extends EmbeddedConsole {
         for (String query : List.of("id=" + COPY, "id=" + POISON + "&consumer=shipping")) {
             Reply page = OPERATOR.get("event?" + query);
             assertThat(page.text())
-                    .contains("Event #701 has blocked this aggregate for the consumer shipping")
-                    .contains("ID " + POISON, "Channel orders Consumer shipping Sequence 701");
+                    .contains("shipping quarantined", "This event blocks its aggregate for this consumer")
+                    .contains("ID " + POISON, "Channel orders", "Sequence 701");
             assertThat(follow(page, "Discard").text())
                     .contains("#701 placed", POISON, "Consumer shipping")
                     .doesNotContain(COPY);

@@ -32,21 +32,20 @@ class ConsumerPagesTest extends EmbeddedConsole {
         Reply page = VIEWER.get("event?" + new Parameters(Map.of("id", original)).query());
 
         assertThat(page.text())
-                .contains("parked for the consumer " + Tables.MARKUP + " of the channel orders")
+                .contains(Tables.MARKUP + " quarantined", "Channel orders")
                 .contains("ID " + original, "Stored copy " + Tables.POISON);
         assertThat(VIEWER.get("event?id=" + UUID.randomUUID()).status()).isEqualTo(404);
     }
 
     @Test
-    void aLocalEventLinksToItsParkedCopies() {
+    void aLocalEventShowsItsParkedCopies() {
         TABLES.park(CHANNEL, Tables.PUBLISHED.toString());
         TABLES.sql("UPDATE outbox_published SET channel = 'orders'");
 
         Reply original = VIEWER.get("event?id=" + Tables.PUBLISHED);
 
-        assertThat(original.text()).contains("Parked For ").doesNotContain("Stored copy");
-        assertThat(follow(VIEWER, original, "on orders").text())
-                .contains("ID " + Tables.PUBLISHED, "Stored copy " + Tables.POISON);
+        assertThat(original.html().select(".undelivered h2").text()).startsWith(Tables.MARKUP + " quarantined");
+        assertThat(original.text()).contains("ID " + Tables.PUBLISHED, "Stored copy " + Tables.POISON);
     }
 
     @Test

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** The servlet in one Tomcat for all subclasses. Its operations check no role, so every refusal is the console's own. */
 abstract class EmbeddedConsole {
 
+    static final String LONG_LOGIN = "alexandra.konstantinopoulou-whitfield.operations.example.com";
     static final Tables TABLES = new Tables("console");
     static final AtomicLong NANOS = new AtomicLong();
     static final URI BASE = start();
@@ -108,6 +109,8 @@ abstract class EmbeddedConsole {
             tomcat.addUser(user, Client.PASSWORD);
             tomcat.addRole(user, "outbox-" + user);
         }
+        tomcat.addUser(LONG_LOGIN, Client.PASSWORD);
+        tomcat.addRole(LONG_LOGIN, "outbox-operator");
         deploy(tomcat, "/unsecured", new ConsoleServlet());
         secure(deploy(tomcat, "/shop", new ConsoleServlet()));
         secure(deploy(tomcat, "/filtered", new AfterParameterFilter()));

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class EncryptedRepairTest extends EmbeddedConsole {
 
+    private static final String ORIGINAL = "019aa000-0000-7000-8000-000000000001";
     private static final String KEYS = "a:" + "A".repeat(32);
     private static final Map<String, String> ENVIRONMENT =
             Map.of("OUTBOX_URL", "jdbc:h2:mem:console", "OUTBOX_USER", "sa", "OUTBOX_PAYLOAD_KEYS", KEYS);
@@ -39,15 +40,15 @@ class EncryptedRepairTest extends EmbeddedConsole {
 
     @Tag("smoke")
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void thePagesCommandsRepairAndRepublishIt(boolean parked, @TempDir Path directory) throws IOException {
-        if (parked) {
-            TABLES.park("orders@billing", "another producer's id");
+    @ValueSource(strings = {"", "another producer's id", ORIGINAL})
+    void thePagesCommandsRepairAndRepublishIt(String parkedId, @TempDir Path directory) throws IOException {
+        if (!parkedId.isEmpty()) {
+            TABLES.park("orders@billing", parkedId);
         }
         String reason = "-Ann's \"fix\" of <b> for $5";
         Reply page = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), Map.of("reason", reason));
         assertThat(page.html().select("textarea[name=payload]")).isEmpty();
-        String name = "event-" + Tables.POISON + ".json";
+        String name = "event-" + (parkedId.equals(ORIGINAL) ? ORIGINAL : Tables.POISON) + ".json";
         Path file = directory.resolve(name);
         List<String> commands = page.html().select("ol pre").eachText().stream()
                 .map(command -> command.replace(name, "'" + file + "'"))

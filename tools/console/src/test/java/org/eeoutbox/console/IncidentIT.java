@@ -222,10 +222,10 @@ class IncidentIT {
         browser.select("Select " + prefix + "item.ordered of order " + id);
         browser.type("reason", "OPS-21: it is back");
         browser.check(route + "-selected");
-        browser.activate("Republish selected");
+        browser.activate("Retry selected");
         assertThat(browser.text("main")).contains("would affect 1 of 1", "for " + prefix + "billing");
         browser.check(route + "-selection");
-        browser.activate("Republish selected");
+        browser.activate("Retry selected");
     }
 
     /** The orders of a customer's events that have used attempts, each with their number. */
@@ -252,7 +252,7 @@ class IncidentIT {
         browser.type("payload", "{\"order\":\"" + order + "\",\"quantity\":2}");
         browser.activate("Preview repair");
         browser.activate("Save repair");
-        browser.activate("Republish now");
+        browser.activate("Retry now");
     }
 
     private void checkTheEventsOwnPages(String route) throws IOException, SQLException {
@@ -262,6 +262,7 @@ class IncidentIT {
         browser.check(route + "-discarded-event");
 
         find(eventId(1));
+        browser.expand("More");
         browser.activate("Audit entries");
         assertThat(browser.text("table")).contains("repair", "republish", "OPS-17");
     }
@@ -269,6 +270,7 @@ class IncidentIT {
     /** Billing gets the repaired content again from the console, and shipping its event from outboxctl. */
     private void reprocess(String route) throws Exception {
         find(eventId(1));
+        browser.expand("More");
         browser.activate("Reprocess");
         browser.type("consumer", prefix + "billing");
         browser.type("reason", "OPS-19: the invoice was lost");

@@ -102,15 +102,14 @@ class KafkaParkingIT {
             browser.type("id", original);
             browser.activate("Find");
             browser.check("parked-original");
-            browser.activate("For billing on orders");
-            String copy = browser.text("main");
+            String byOwnId = browser.text("main");
 
             browser.activate("Consumers");
             browser.activate("1 quarantined");
             browser.activate("order.placed");
             assertThat(browser.text("main"))
-                    .isEqualTo(copy)
-                    .contains("parked for the consumer billing", original, "Billing.bill", "must not be negative");
+                    .isEqualTo(byOwnId)
+                    .contains("Only this consumer is affected", original, "Billing.bill", "must not be negative");
             browser.check("parked-event");
 
             browser.activate("Repair");
@@ -119,7 +118,7 @@ class KafkaParkingIT {
             browser.type("payload", "{\"cents\":200,\"customer\":\"ann\"}");
             browser.activate("Preview repair");
             browser.activate("Save repair");
-            browser.activate("Republish now");
+            browser.activate("Retry now");
             place("ann", "600");
 
             awaitInvoices("ann", "100", "200", "300", "400", "600");

@@ -58,7 +58,7 @@ class ListFormsTest extends EmbeddedConsole {
     }
 
     @ParameterizedTest
-    @CsvSource({"/shop/ops/, Discard, discard", "/filtered/ops/, Republish, republish"})
+    @CsvSource({"/shop/ops/, Discard, discard", "/filtered/ops/, Retry, republish"})
     void anActionChangesOnlyTheSelectedRowsAfterAPreview(String base, String button, String audited) {
         Client client = new Client(BASE.resolve(base), "operator");
         TABLES.quarantineUnordered(51);
@@ -77,11 +77,12 @@ class ListFormsTest extends EmbeddedConsole {
 
     @Test
     void aReloadSparesASelectedEventThatHasFailedAgain() {
-        Reply preview = select(OPERATOR, 1, "Republish");
+        Reply preview = select(OPERATOR, 1, "Retry");
         OPERATOR.submit(preview, Map.of());
         TABLES.reset();
 
-        assertThat(OPERATOR.submit(preview, Map.of()).text()).contains("Finished: 0 of 1", "changed since the preview");
+        assertThat(OPERATOR.submit(preview, Map.of()).text())
+                .contains("Nothing done: 0 of 1", "changed since the preview");
         assertThat(quarantined()).hasSize(1);
     }
 

@@ -64,6 +64,7 @@ class OverviewIT {
             place(20, 1);
             check("poison", "1 event keeps failing for billing on orders", "with IllegalArgumentException");
             browser.activate("Review event");
+            browser.expand("More");
             assertThat(browser.text("main")).contains("must be positive", "Repair", "Skip");
         }
     }

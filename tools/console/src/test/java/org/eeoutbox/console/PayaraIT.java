@@ -101,7 +101,7 @@ class PayaraIT extends ServerContract {
         browser.check("diff");
         browser.activate("Save repair");
         browser.check("result");
-        browser.activate("Republish now");
+        browser.activate("Retry now");
     }
 
     private void visitTheOtherPages(Browser browser) throws IOException {

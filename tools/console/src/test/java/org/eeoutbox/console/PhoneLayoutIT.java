@@ -70,7 +70,7 @@ class PhoneLayoutIT extends EmbeddedConsole {
 
         browser.open(BASE.resolve("event?id=" + Tables.POISON));
         check("event");
-        browser.activate("Republish");
+        browser.activate("Retry");
         browser.type("reason", "OPS-2");
         check("republish");
         browser.activate(browser.text("button.primary"));

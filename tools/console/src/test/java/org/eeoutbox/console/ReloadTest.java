@@ -101,7 +101,7 @@ class ReloadTest extends EmbeddedConsole {
 
         assertThat(reloaded.status()).isEqualTo(200);
         assertThat(reloaded.text())
-                .containsAnyOf(REPEATED, "Finished: 0 of 0", "Finished: 0 of 1 matching events. 1 skipped");
+                .containsAnyOf(REPEATED, "Nothing done: 0 of 0", "Nothing done: 0 of 1 matching events. 1 skipped");
         assertThat(TABLES.audited()).isEqualTo(audited);
         assertThat(deliver()).isEmpty();
         assertThat(TABLES.sql("SELECT id FROM outbox_quarantine WHERE sequence IS NULL"))
@@ -115,7 +115,7 @@ class ReloadTest extends EmbeddedConsole {
         TABLES.reset();
         TABLES.sql("UPDATE outbox_quarantine SET occurred_at = '2020-01-01T00:00:00Z'");
 
-        assertThat(OPERATOR.submit(form, REASON).text()).contains("Finished: 0 of 0");
+        assertThat(OPERATOR.submit(form, REASON).text()).contains("Nothing done: 0 of 0");
         assertThat(TABLES.audited()).isEmpty();
     }
 

@@ -43,7 +43,7 @@ class TwoFailingConsumersPagesTest extends EmbeddedConsole {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Discard all", "Republish all"})
+    @ValueSource(strings = {"Discard all", "Retry all"})
     void theListOfAConsumersChannelChangesThatConsumerAlone(String button) {
         Reply list = OPERATOR.get("events?channel=orders%40billing");
         Reply form = OPERATOR.get(

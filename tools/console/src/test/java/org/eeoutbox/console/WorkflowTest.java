@@ -40,9 +40,9 @@ class WorkflowTest extends EmbeddedConsole {
         TABLES.sql("UPDATE outbox_waiting SET attempts = 7 WHERE id = ?", Tables.POISON);
         assertThat(OPERATOR.get("event?id=" + Tables.POISON)
                         .html()
-                        .select("a.button")
+                        .select("a.button, #more a")
                         .eachText())
-                .contains("Repair", "Skip", "Discard");
+                .contains("Retry", "Repair", "Skip", "Discard");
 
         confirm(confirm(OPERATOR.submit(editor(), Map.of("payload", "{}"))));
 

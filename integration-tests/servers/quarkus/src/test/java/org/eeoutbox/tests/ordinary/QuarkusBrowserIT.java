@@ -78,7 +78,7 @@ class QuarkusBrowserIT {
         payload.sendKeys(repaired);
         click("Preview repair");
         click("Save repair");
-        click("Republish now");
+        click("Retry now");
 
         eventually()
                 .untilAsserted(() ->
