@@ -26,7 +26,8 @@ public record ConsumerFailure(String channel, String consumer, String type, Thro
     /** Includes the root cause, since a server wraps exceptions in classes that the test's client may be unable to load. */
     private String describe() {
         String root = Causes.of(cause).reduce(cause, (outer, inner) -> inner).toString();
-        return "The consumer '" + consumer + "' of channel '" + channel + "' failed on an event of type '" + type
-                + "': " + cause + (cause.toString().contains(root) ? "" : "\nRoot cause: " + root);
+        return (consumer.isEmpty() ? "A consumer" : "The consumer '" + consumer + "'") + " of channel '" + channel
+                + "' failed on an event of type '" + type + "': " + cause
+                + (cause.toString().contains(root) ? "" : "\nRoot cause: " + root);
     }
 }

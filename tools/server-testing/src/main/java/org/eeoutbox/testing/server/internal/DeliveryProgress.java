@@ -144,6 +144,9 @@ final class DeliveryProgress {
         String advice = consumer.channel().isLocal()
                 ? "Check that nobody has discarded it, and that no other deployment uses these tables."
                 : "Check that the channel reads the event's topic or queue, that no other node is in its group, and that no call hangs.";
+        if (!consumer.channel().isLocal() && !consumer.channel().settings().parks()) {
+            advice += " The channel does not park, so an earlier test's failing message can block it.";
+        }
         return "Event " + event.id() + " has left the outbox, but the consumer '" + consumer.name() + "' of channel '"
                 + consumer.channel().name() + "' has not processed it here. " + advice;
     }

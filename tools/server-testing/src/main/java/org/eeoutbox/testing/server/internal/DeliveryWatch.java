@@ -17,20 +17,17 @@ public final class DeliveryWatch implements AutoCloseable {
     private static final int MAX_LISTED = 10;
 
     private final EventJournal journal;
-    private final ChannelConsumers consumers;
-    private final OutboxTables tables;
-    private final Runnable closing;
+    private final DeliveryWatches application;
 
-    DeliveryWatch(EventJournal journal, ChannelConsumers consumers, OutboxTables tables, Runnable closing) {
+    DeliveryWatch(EventJournal journal, DeliveryWatches application) {
         this.journal = journal;
-        this.consumers = consumers;
-        this.tables = tables;
-        this.closing = closing;
+        this.application = application;
     }
 
-    /** Also follows a message that the test delivers itself, and its parked copies. */
-    public void include(String id, String channel) {
-        journal.add(new WatchedEvent(id, channel, Tenants.DEFAULT_STORE, Demand.IDLE));
+    /** Records a failure on a message that the test has delivered itself, and follows its parked copy. */
+    public void failed(String id, ConsumerFailure failure) {
+        journal.add(new WatchedEvent(id, failure.channel(), Tenants.DEFAULT_STORE, Demand.IDLE));
+        journal.failed(id, failure);
     }
 
     /**
@@ -41,6 +38,7 @@ public final class DeliveryWatch implements AutoCloseable {
      * @throws AssertionError if an event is not delivered for another reason. A consumer's failure still comes first in it
      */
     public List<ConsumerFailure> await(Duration timeout, boolean needsEvent) {
+        OutboxTables tables = application.tables();
         if (tables.isInTransaction()) {
             throw new IllegalStateException(
                     "The test waits for its events in a transaction, but consumers see only what has"
@@ -49,7 +47,7 @@ public final class DeliveryWatch implements AutoCloseable {
         long start = System.nanoTime();
         while (true) {
             List<Results> seen = journal.results();
-            DeliveryProgress progress = new DeliveryProgress(seen, consumers, tables);
+            DeliveryProgress progress = new DeliveryProgress(seen, application.consumers(), tables);
             boolean lacksEvent = needsEvent && progress.due().isEmpty();
             // A consumer may have failed, or have fired another event, while the tables were read.
             if (!lacksEvent && progress.waiting().isEmpty() && seen.equals(journal.results())) {
@@ -98,6 +96,6 @@ public final class DeliveryWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.run();
+        application.close(journal);
     }
 }

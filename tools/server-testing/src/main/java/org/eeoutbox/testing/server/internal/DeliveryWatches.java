@@ -35,17 +35,28 @@ public class DeliveryWatches implements CallObserver {
     protected DeliveryWatches() {}
 
     /** Begins to follow the events that are committed from now on. */
-    public synchronized DeliveryWatch open() {
+    public DeliveryWatch open() {
+        EventJournal journal = new EventJournal();
+        journals.add(journal);
+        return new DeliveryWatch(journal, this);
+    }
+
+    void close(EventJournal journal) {
+        journals.remove(journal);
+    }
+
+    synchronized ChannelConsumers consumers() {
         if (consumers == null) {
             consumers = new ChannelConsumers(
                     beans.select(ChannelDeployment.class).get().registry(beans));
         }
-        OutboxTables tables = new OutboxTables(
+        return consumers;
+    }
+
+    OutboxTables tables() {
+        return new OutboxTables(
                 beans.select(JdbcStores.class).get(),
                 beans.select(HostModule.class).get());
-        EventJournal journal = new EventJournal();
-        journals.add(journal);
-        return new DeliveryWatch(journal, consumers, tables, () -> journals.remove(journal));
     }
 
     void committed(@Observes CommittedEvents commit) {
