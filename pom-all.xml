@@ -26,6 +26,7 @@
     <module>integration-tests/faults/rig</module>
     <module>integration-tests/faults/stores-app</module>
     <module>integration-tests/in-process/event-classes</module>
+    <module>integration-tests/in-process/kit</module>
     <module>integration-tests/in-process/reprocess</module>
     <module>integration-tests/manual</module>
     <module>integration-tests/mutate</module>

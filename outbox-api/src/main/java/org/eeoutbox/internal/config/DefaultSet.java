@@ -101,6 +101,15 @@ public final class DefaultSet {
         return number >= 4;
     }
 
+    /**
+     * With sets 1 to 3, SmallRye's registries keep what earlier tests have counted.
+     *
+     * @return whether each test begins without the application's metrics
+     */
+    public boolean resetsMetricsInTests() {
+        return number >= 4;
+    }
+
     boolean refusesMistakes() {
         return number >= 4;
     }

@@ -19,7 +19,6 @@ class ReceiptsTest {
     void anInvalidAddressIsQuarantinedAndBlocksLaterReceipts(TestOutbox outbox) {
         receipts.request("bob", List.of("one@example.org", "two.example.org", "three@example.org"));
 
-        outbox.relay(); // Parks it.
         assertThatThrownBy(outbox::relay).hasRootCauseMessage("The email address has no @");
 
         assertThat(outbox.quarantined()).hasSize(1);

@@ -67,6 +67,7 @@ class RecipesTest {
         try {
             webhook.notify("n-1", "42");
 
+            outbox.expectFailure(IOException.class);
             outbox.relay();
             assertThat(outbox.parked()).hasSize(1);
             outbox.relay();

@@ -40,7 +40,7 @@ class ReservationsTest {
                 warehouse.respond(503);
             }
             outbox.inTransaction(() -> confirmed.fire(new OrderConfirmed("42")));
-            outbox.relay();
+            assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
             assertThat(outbox.parked()).hasSize(1);
 
             for (int attempt = 1; attempt <= 3; attempt++) {

@@ -79,7 +79,7 @@ class ShipmentWebhookTest {
         ship(orderId);
         List<String> ids = Rows.of(database, "SELECT id FROM outbox_event");
 
-        outbox.relay();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         List<String> attempts = Rows.of(database, "SELECT attempts FROM outbox_waiting");
         assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
@@ -110,7 +110,6 @@ class ShipmentWebhookTest {
         ship("42");
         ship("43");
 
-        outbox.relay();
         assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
 
         assertThat(endpoint.requests()).hasSize(2);
@@ -139,7 +138,7 @@ class ShipmentWebhookTest {
         List<String> orders = List.of("1", "2", "3", "4", "5");
         orders.forEach(this::ship);
 
-        outbox.relay();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         assertThat(endpoint.requests()).hasSize(1);
 
         forgetWhatIsInMemory();
@@ -167,13 +166,11 @@ class ShipmentWebhookTest {
         endpoint.respond(410);
         ship("42");
         ship("43");
-        outbox.relay();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         assertThat(endpoint.requests()).hasSize(1);
 
         forgetWhatIsInMemory();
-        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         ship("44");
-        outbox.relay();
         assertThatThrownBy(outbox::relay).rootCause().hasMessageContaining("is gone (410)");
         assertThat(endpoint.requests()).hasSize(1);
         assertThat(outbox.quarantined()).hasSize(3);
@@ -188,7 +185,6 @@ class ShipmentWebhookTest {
     void aNewUrlIsNotHeldBack() {
         endpoint.respond(410);
         ship("42");
-        outbox.relay();
         assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
 
         System.setProperty("webhook.url", endpoint.uri() + "/v2");

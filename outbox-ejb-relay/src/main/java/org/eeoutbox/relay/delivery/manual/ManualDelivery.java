@@ -21,6 +21,7 @@ import org.eeoutbox.relay.delivery.call.LocalRow;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.park.EmptyQueues;
+import org.eeoutbox.relay.delivery.park.RecordedFailure;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
@@ -38,6 +39,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ManualDelivery {
+
+    /** Is told of each consumer's failure, including one after which the event was parked. */
+    @FunctionalInterface
+    public interface FailureListener {
+        /** {@code consumer} is empty if the event as a whole has failed, as an unreadable message does. */
+        void failed(String consumer, Failure failure);
+    }
 
     private record Parked(ChannelDeliveries deliveries, Recipient consumer) {}
 
@@ -84,8 +92,13 @@ public final class ManualDelivery {
 
     /** Delivers an event that has no row in the outbox, to a channel that has consumers. */
     public Optional<Throwable> received(String channel, Envelope event) {
+        return received(channel, event, (consumer, failure) -> {});
+    }
+
+    /** Delivers an event that has no row in the outbox, and reports every consumer's failure to the listener. */
+    public Optional<Throwable> received(String channel, Envelope event, FailureListener listener) {
         ChannelDeliveries target = of(channel);
-        return run(target.received(() -> target.channel().identify(event)))
+        return run(target.received(() -> target.channel().identify(event)), listener)
                 .failure()
                 .map(Failure::cause);
     }
@@ -95,6 +108,11 @@ public final class ManualDelivery {
      * are skipped.
      */
     public SendResult claimed(Claimed claimed, String source) {
+        return claimed(claimed, source, (consumer, failure) -> {});
+    }
+
+    /** Delivers a row that the relay has claimed, and reports every consumer's failure to the listener. */
+    public SendResult claimed(Claimed claimed, String source, FailureListener listener) {
         LocalRow row = new LocalRow(claimed, store, EmptyQueues.unknown());
         String channel = claimed.event().channel();
         Parked copy = parked.get(channel);
@@ -102,8 +120,16 @@ public final class ManualDelivery {
                 ? of(channel).local(row, source)
                 : new CopyDelivery(
                         copy.deliveries(), copy.consumer(), row, source, recorded -> recorded.kind() != Kind.WAIT);
-        SendResult result = run(delivery).toResult();
+        SendResult result = run(delivery, listener).toResult();
         return result instanceof SendResult.Decided nack ? nack.delayedBy(NEVER) : result;
+    }
+
+    /** Whether a copy was parked after a permanent failure, so that its delivery quarantines it without a call. */
+    public boolean awaitsQuarantine(Claimed copy) {
+        return new LocalRow(copy, store, EmptyQueues.unknown()).isUntried()
+                && RecordedFailure.of(copy.event().message(), /* consumer= */ "")
+                        .filter(failure -> failure.kind() == Kind.PERMANENT)
+                        .isPresent();
     }
 
     private ChannelDeliveries of(String channel) {
@@ -114,7 +140,7 @@ public final class ManualDelivery {
      * Runs a delivery until it is no longer postponed. Waiting between runs would be useless, since no parked events
      * drain meanwhile, so a postponed event ends up parked.
      */
-    private static NextAction run(Delivery delivery) {
+    private static NextAction run(Delivery delivery, FailureListener listener) {
         NextAction action;
         do {
             delivery.all().forEach(ConsumerProgress::makeDue);
@@ -123,6 +149,8 @@ public final class ManualDelivery {
         if (action.is(NextAction.Type.RELEASE)) {
             throw new IllegalStateException("The event was removed or changed during its delivery.");
         }
+        delivery.all()
+                .forEach(each -> each.lastFailure().ifPresent(failure -> listener.failed(each.consumer(), failure)));
         return action;
     }
 }

@@ -30,6 +30,7 @@ public final class ConsumerProgress {
     private volatile boolean callIsFree;
     private volatile boolean called;
     private volatile @Nullable CallVerdict latest;
+    private volatile CallVerdict.@Nullable Failure lastFailure;
     private volatile @Nullable Timeout timeout;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
@@ -78,6 +79,9 @@ public final class ConsumerProgress {
         }
         counts = counts.after(verdict, decided);
         latest = verdict;
+        if (decided.failure().isPresent()) {
+            lastFailure = decided.failure().get();
+        }
         // Repeating a call or parking the event happens at once, so neither is a final state for the consumer.
         if (!decided.is(NextAction.Type.REPEAT) && !decided.is(NextAction.Type.PARK)) {
             dueAt = clock.getAsLong() + decided.delay().toNanos();
@@ -123,6 +127,11 @@ public final class ConsumerProgress {
     /** Whether the consumer has failed on the event since this node received or claimed it. */
     public boolean hasFailed() {
         return counts.failures() > 0;
+    }
+
+    /** The consumer's latest failure in this delivery, even if the event has since been parked. */
+    public Optional<CallVerdict.Failure> lastFailure() {
+        return Optional.ofNullable(lastFailure);
     }
 
     /** Whether a failure has been the event's fault, also before its row was claimed. */

@@ -2,18 +2,15 @@ package org.eeoutbox.testing.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import io.smallrye.config.PropertiesConfigSource;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
-import java.util.Base64;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -25,8 +22,6 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.relay.channel.ChannelExtension;
-import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.RelayMode;
 import org.jboss.weld.config.ConfigurationKey;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
 import org.jboss.weld.environment.se.Weld;
@@ -35,25 +30,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One running application with a database of its own. A JVM runs one at a time; the thread that starts it closes it. */
 public final class Container implements AutoCloseable {
-    /** One shard makes the order of events independent of their aggregates' hashes. */
-    private static final Map<String, String> SETTINGS = Map.of(
-            "mp.config.profile",
-            "test",
-            "outbox.schema",
-            "create",
-            RelayMode.KEY,
-            "polling",
-            "outbox.messaging.derived-names",
-            "true",
-            "outbox.shards",
-            "1",
-            "outbox.retention",
-            "P1D");
-
-    /** Encrypts sensitive events if the application gets its key only in production. */
-    private static final String OWN_KEY = "kit:" + randomKey();
-
-    private static final int ABOVE_SYSTEM_PROPERTIES = 1000;
     private static final Pattern UNUSED_EXTENSIONS =
             Pattern.compile("(io\\.smallrye\\.reactive|org\\.jboss\\.weld|org\\.eeoutbox\\.relay\\.health)\\..+");
 
@@ -63,31 +39,39 @@ public final class Container implements AutoCloseable {
 
     /** Deploys the application. The caller closes the container, even if this fails. */
     public void start(Deployment deployment, Map<String, String> overrides) throws IOException, SQLException {
+        start(deployment, overrides, new TestBeans(List.of(), deployment), null);
+    }
+
+    /** Deploys the application with the test's beans. A server that the test has {@code started} overrides the configured one. */
+    public void start(
+            Deployment deployment, Map<String, String> overrides, TestBeans testBeans, @Nullable ServerLogin started)
+            throws IOException, SQLException {
         ClassLoader loader = enterClassLoader();
-        Config config = configure(loader, overrides);
-        database = new Database();
-        opened.push(database);
-        Optional<String> schema = config.getOptionalValue("outbox.table.schema", String.class);
-        if (schema.isPresent()) {
-            database.execute("CREATE SCHEMA IF NOT EXISTS \"" + schema.get().replace("\"", "\"\"") + '"');
-        }
-        PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database);
+        TestConfiguration settings = new TestConfiguration(overrides);
+        ServerLogin server =
+                started != null ? started : ServerLogin.of(settings.declared()).orElse(null);
+        TablePlan tables = TablePlan.of(server, deployment);
+        Config config = settings.adaptedTo(tables);
+        register(config, loader);
+        database = server == null ? openH2(config) : openScratchDatabase(server);
+        PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database, tables);
         Stream<String> relaySource = config.getOptionalValue("outbox.relay.datasource", String.class).stream();
         opened.push(Naming.install(
                 Stream.concat(units.dataSourceNames(), relaySource).toList(), database.source()));
         opened.push(units);
         explainMissingRestRuntime();
 
-        SessionBeans sessionBeans = new SessionBeans(deployment);
-        weld = builder(deployment)
+        SessionBeans sessionBeans = new SessionBeans(deployment, testBeans);
+        StartupCode startup = new StartupCode(tables, tables.migrated() && !settings.declaresSchemaMode("create"));
+        weld = withLibraries(builder(deployment), DefaultSet.of(config))
                 .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
-                .addExtensions(sessionBeans, restContexts(deployment, config))
+                .addExtensions(startup, testBeans, sessionBeans, restContexts(deployment, config))
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
                         .priority(0)
                         .notify((event, beans) -> {
                             try {
                                 units.start(config, deployment.classes(), beans);
-                            } catch (SQLException e) {
+                            } catch (IOException | SQLException e) {
                                 event.addDeploymentProblem(e);
                             }
                         }))
@@ -98,7 +82,36 @@ public final class Container implements AutoCloseable {
         request.activate();
         opened.push(request::deactivate);
         opened.push(NarayanaServices::rollBackIfOpen);
-        sessionBeans.start(weld);
+        sessionBeans.start(weld, startup);
+        startup.finish();
+    }
+
+    private Database openH2(Config config) throws SQLException {
+        Database h2 = Database.inMemory();
+        opened.push(h2);
+        Optional<String> schema = config.getOptionalValue("outbox.table.schema", String.class);
+        if (schema.isPresent()) {
+            h2.execute("CREATE SCHEMA IF NOT EXISTS \"" + schema.get().replace("\"", "\"\"") + '"');
+        }
+        return h2;
+    }
+
+    private Database openScratchDatabase(ServerLogin server) throws SQLException {
+        ScratchDatabase scratch = new ScratchDatabase(server);
+        opened.push(scratch);
+        Database pool = scratch.open();
+        opened.push(pool);
+        return pool;
+    }
+
+    private static Weld withLibraries(Weld builder, DefaultSet defaults) {
+        if (defaults.resetsMetricsInTests()) {
+            SmallRyeMetrics.reset();
+        }
+        if (defaults.requiresValidationInTests()) {
+            builder.addExtension(new BeanValidation());
+        }
+        return builder;
     }
 
     private void explainMissingRestRuntime() {
@@ -122,36 +135,10 @@ public final class Container implements AutoCloseable {
         return thread.getContextClassLoader();
     }
 
-    private Config configure(ClassLoader loader, Map<String, String> overrides) {
-        Map<String, String> values = new HashMap<>(SETTINGS);
-        values.putAll(overrides);
-        if (read(loader, values)
-                .getOptionalValue(AesGcmProtector.KEYS_KEY, String.class)
-                .isEmpty()) {
-            values.putIfAbsent(AesGcmProtector.KEYS_KEY, OWN_KEY);
-        }
-        Config config = read(loader, values);
+    private void register(Config config, ClassLoader loader) {
         ConfigProviderResolver resolver = ConfigProviderResolver.instance();
         resolver.registerConfig(config, loader);
         opened.push(() -> resolver.releaseConfig(config));
-        return config;
-    }
-
-    private static String randomKey() {
-        byte[] key = new byte[32];
-        new SecureRandom().nextBytes(key);
-        return Base64.getEncoder().encodeToString(key);
-    }
-
-    private static Config read(ClassLoader loader, Map<String, String> values) {
-        return ConfigProviderResolver.instance()
-                .getBuilder()
-                .forClassLoader(loader)
-                .addDefaultSources()
-                .addDiscoveredSources()
-                .addDiscoveredConverters()
-                .withSources(new PropertiesConfigSource(values, "@OutboxTest", ABOVE_SYSTEM_PROPERTIES))
-                .build();
     }
 
     private Weld builder(Deployment deployment) {
@@ -164,7 +151,7 @@ public final class Container implements AutoCloseable {
                 .property(ConfigurationKey.CONCURRENT_DEPLOYMENT.get(), false)
                 .property(ConfigurationKey.PRELOADER_THREAD_POOL_SIZE.get(), 0)
                 .addBeanClass(Demarcation.class)
-                .addExtensions(new ServerBeans(), new SessionBeanViews(), new StartupCode());
+                .addExtensions(new ServerBeans(), new SessionBeanViews());
         deployment.beans().forEach(builder::addBeanClass);
         ServiceLoader.load(Extension.class).stream()
                 .filter(extension ->

@@ -178,7 +178,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
     }
 
     /** Like a server, skips a class whose optional dependency is absent. */
-    private static Optional<Class<?>> load(String name) {
+    static Optional<Class<?>> load(String name) {
         try {
             return Optional.of(Class.forName(name, false, Thread.currentThread().getContextClassLoader()));
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
@@ -186,7 +186,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
         }
     }
 
-    private static boolean isAnnotatedBean(Class<?> type) {
+    static boolean isAnnotatedBean(Class<?> type) {
         return SessionBeans.isSessionBean(type)
                 || Stream.of(Dependent.class, Interceptor.class, Decorator.class)
                         .anyMatch(type::isAnnotationPresent)

@@ -10,6 +10,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceContextType;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.persistence.spi.PersistenceUnitInfo;
+import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.jboss.weld.injection.spi.JpaInjectionServices;
 import org.jboss.weld.injection.spi.ResourceReferenceFactory;
 import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
@@ -28,9 +30,11 @@ import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
 final class PersistenceUnits implements JpaInjectionServices, AutoCloseable {
     private final List<UnitDescriptor> units;
     private final Database database;
+    private final TablePlan tables;
     private final Map<String, ScopedEntityManager> started = new ConcurrentHashMap<>();
 
-    PersistenceUnits(List<UnitDescriptor> units, Database database) {
+    PersistenceUnits(List<UnitDescriptor> units, Database database, TablePlan tables) {
+        this.tables = tables;
         this.units = units;
         this.database = database;
     }
@@ -40,12 +44,21 @@ final class PersistenceUnits implements JpaInjectionServices, AutoCloseable {
                 .flatMap(unit -> Stream.concat(unit.texts("jta-data-source"), unit.texts("non-jta-data-source")));
     }
 
-    void start(Config config, List<Class<?>> application, BeanManager beans) throws SQLException {
+    void start(Config config, List<Class<?>> application, BeanManager beans) throws IOException, SQLException {
         for (UnitDescriptor unit : units) {
-            UnitSettings settings = new UnitSettings(unit, config);
+            UnitSettings settings = new UnitSettings(unit, config, tables);
             Map<Object, Object> properties = new HashMap<>(settings.properties());
             properties.put("jakarta.persistence.bean.manager", beans);
             PersistenceUnitInfo info = unit.info(database.source(), settings.properties(), application);
+            if (tables.schemasAreDatabases()) {
+                OtherDatabases.refuseIn(info);
+            }
+            if (tables.onServer() && settings.hasDefaultSchema()) {
+                MigrationTools.warnOfDerivedTables(unit.name());
+            }
+            if (DefaultSet.of(config).requiresValidationInTests()) {
+                properties.putAll(BeanValidation.propertiesFor(info, beans));
+            }
             started.put(
                     unit.name(),
                     new ScopedEntityManager(settings.provider().createContainerEntityManagerFactory(info, properties)));

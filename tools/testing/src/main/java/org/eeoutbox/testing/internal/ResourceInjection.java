@@ -28,6 +28,11 @@ record ResourceInjection(DataSource source) implements ResourceInjectionServices
         if (!(point.getType() instanceof Class<?> type) || !type.isInterface()) {
             throw Proxies.unsupported("The resource " + point.getMember());
         }
+        if (type.getName().startsWith("jakarta.validation.Validator")) {
+            return BeanValidation.isIntegratedWithCdi()
+                    ? CDI.current().select(type).get()
+                    : ServerBeans.standIn(type);
+        }
         return Stream.<Object>of(source, NarayanaServices.REGISTRY, NarayanaServices.USER, NarayanaServices.MANAGER)
                 .filter(type::isInstance)
                 .findFirst()

@@ -7,6 +7,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.HashMap;
@@ -30,6 +31,12 @@ class ServerBeans implements Extension {
             return type instanceof ParameterizedType generic ? generic.getRawType() : type;
         }
 
+        /** The validator's extension adds its beans too late for this extension to see them. */
+        boolean isSuppliedByValidator() {
+            return raw().getTypeName().startsWith("jakarta.validation.Validator")
+                    && BeanValidation.isIntegratedWithCdi();
+        }
+
         boolean isOfPlatform() {
             return Stream.concat(Stream.of(raw()), qualifiers.stream().map(Annotation::annotationType))
                     .anyMatch(each -> PLATFORM.matcher(each.getTypeName()).matches());
@@ -48,6 +55,7 @@ class ServerBeans implements Extension {
         for (Requirement each : required) {
             if (each.raw() instanceof Class<?> type
                     && each.isOfPlatform()
+                    && !each.isSuppliedByValidator()
                     && beans.getBeans(each.type(), each.qualifiers().toArray(Annotation[]::new))
                             .isEmpty()
                     && missing.keySet().stream().noneMatch(known -> satisfies(known, each, beans))) {
@@ -70,8 +78,20 @@ class ServerBeans implements Extension {
             return RootUriInfo.create();
         }
         return Proxies.of(type, (method, arguments) -> {
-            throw Proxies.unsupported(method);
+            throw unsupported(method);
         });
+    }
+
+    private static UnsupportedOperationException unsupported(Method method) {
+        Class<?> type = method.getDeclaringClass();
+        String problem = type.getSimpleName() + "." + method.getName() + " needs a server or a library. Add ";
+        return switch (type.getPackageName()) {
+            case "jakarta.validation" ->
+                new UnsupportedOperationException(problem + BeanValidation.DEPENDENCIES + " as test dependencies.");
+            case "org.eclipse.microprofile.metrics" ->
+                new UnsupportedOperationException(problem + SmallRyeMetrics.DEPENDENCY + " as a test dependency.");
+            default -> Proxies.unsupported(method);
+        };
     }
 
     private static boolean satisfies(Requirement bean, Requirement wanted, BeanManager beans) {

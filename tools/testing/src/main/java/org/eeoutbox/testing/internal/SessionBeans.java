@@ -43,9 +43,11 @@ class SessionBeans implements Extension {
     private final List<Class<?>> application;
     private final Set<Class<?>> injected;
     private final EjbNames names;
+    private final TestBeans testBeans;
     private final List<Class<?>> eager = new ArrayList<>();
 
-    SessionBeans(Deployment deployment) {
+    SessionBeans(Deployment deployment, TestBeans testBeans) {
+        this.testBeans = testBeans;
         this.application = deployment.classes();
         this.injected = deployment.injected();
         this.names = new EjbNames(application);
@@ -90,7 +92,9 @@ class SessionBeans implements Extension {
     void selectByName(@Observes ProcessInjectionPoint<?, ?> event, BeanManager beans) {
         InjectionPoint point = event.getInjectionPoint();
         EJB reference = point.getMember() instanceof AnnotatedElement member ? member.getAnnotation(EJB.class) : null;
-        if (reference == null || !(point.getType() instanceof Class<?> view)) {
+        if (reference == null
+                || !(point.getType() instanceof Class<?> view)
+                || testBeans.replacedClasses().contains(view)) {
             return;
         }
         List<Class<?>> candidates =
@@ -107,7 +111,8 @@ class SessionBeans implements Extension {
     }
 
     /** Creates the {@code @Startup} singletons. */
-    void start(Instance<Object> beans) {
+    void start(Instance<Object> beans, StartupCode startup) {
+        eager.removeIf(testBeans::hasRemoved);
         for (Class<?> type : names.inStartOrder(eager)) {
             Runnable create =
                     ((WeldClientProxy) beans.select(type, Any.Literal.INSTANCE).get()).getMetadata()
@@ -116,10 +121,9 @@ class SessionBeans implements Extension {
                     && Arrays.stream(type.getDeclaredMethods())
                             .noneMatch(method -> method.isAnnotationPresent(PostConstruct.class)
                                     && attribute(method) == Transactional.TxType.NOT_SUPPORTED)) {
-                StartupCode.run(
-                        type, () -> beans.select(Demarcation.class).get().run(create));
+                startup.run(type, () -> beans.select(Demarcation.class).get().run(create));
             } else {
-                StartupCode.run(type, create);
+                startup.run(type, create);
             }
         }
     }

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts a persistence unit that was written for a server and its database to Narayana and H2. */
+/** Adapts a persistence unit that was written for a server and its database to Narayana and the test's database. */
 final class UnitSettings {
     private static final String ECLIPSELINK = "org.eclipse.persistence.jpa.PersistenceProvider";
     private static final String PROVIDER = "jakarta.persistence.provider";
@@ -26,14 +26,25 @@ final class UnitSettings {
                     + "|eclipselink\\.(target-|connection-pool\\.|cache\\.coordination\\.|jdbc\\.(url|driver|user|password)).*"
                     + "|hibernate\\.(dialect|connection\\.|cache\\.).*");
 
+    /** A dialect class of the application. The providers detect their own dialects. */
+    private static final Pattern OWN_DIALECT = Pattern.compile(
+            "(hibernate\\.dialect|eclipselink\\.target-database)=(?!org\\.(hibernate|eclipse)\\.).+\\..+");
+
     private final Properties properties;
     private final PersistenceProvider provider;
     private final boolean defaultSchema;
 
-    UnitSettings(UnitDescriptor unit, Config config) {
+    UnitSettings(UnitDescriptor unit, Config config, TablePlan tables) {
         properties = unit.properties();
         unit.texts("provider").forEach(name -> properties.setProperty(PROVIDER, name));
-        properties.keySet().removeIf(key -> ENVIRONMENT.matcher(key.toString()).matches());
+        properties
+                .entrySet()
+                .removeIf(
+                        entry -> ENVIRONMENT.matcher(entry.getKey().toString()).matches()
+                                && !(tables.onServer()
+                                        && OWN_DIALECT
+                                                .matcher(entry.getKey() + "=" + entry.getValue())
+                                                .matches()));
         for (String generator : GENERATORS) {
             if (properties.getProperty(generator, "").strip().matches("(?i)none|validate|")) {
                 properties.remove(generator);
@@ -53,10 +64,14 @@ final class UnitSettings {
                 config.getOptionalValue(key, String.class).ifPresent(value -> properties.setProperty(key, value));
             }
         }
+        if (tables.schemasAreDatabases()) {
+            properties.remove("hibernate.default_schema");
+            properties.remove("hibernate.default_catalog");
+        }
         provider = find(properties.getProperty(PROVIDER));
         // The server's provider need not be the test's, and neither reads the other's setting.
         properties.remove(provider.getClass().getName().equals(ECLIPSELINK) ? OF_HIBERNATE : OF_ECLIPSELINK);
-        defaultSchema = GENERATORS.stream().noneMatch(properties::containsKey);
+        defaultSchema = !tables.migrated() && GENERATORS.stream().noneMatch(properties::containsKey);
         if (defaultSchema) {
             properties.setProperty(ACTION, "create");
             properties.setProperty("jakarta.persistence.create-database-schemas", "true");
@@ -67,7 +82,7 @@ final class UnitSettings {
         return properties;
     }
 
-    /** Whether the unit has no schema generation of its own, so that its tables are derived from the entities. */
+    /** Whether the unit has neither migrations nor schema generation of its own, so that its tables are derived from the entities. */
     boolean hasDefaultSchema() {
         return defaultSchema;
     }

@@ -5,6 +5,7 @@ import static org.jboss.weld.bean.proxy.CombinedInterceptorAndDecoratorStackMeth
 
 import jakarta.enterprise.context.spi.CreationalContext;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.consumer.Overrides;
@@ -48,8 +49,18 @@ final class ViewInstantiator<T> extends ForwardingInstantiator<T> {
         SlimAnnotatedType<T> type = (SlimAnnotatedType<T>) target.getAnnotatedType();
         InterceptionModel model = requireNonNull(
                 target.getBeanManager().getInterceptorModelRegistry().get(type));
-        ProxyFactory<T> views = new ProxyFactory<>(
-                target.getBeanManager().getContextId(), type.getJavaClass(), type.getTypeClosure(), target.getBean());
+        ProxyFactory<T> views =
+                new ProxyFactory<>(
+                        target.getBeanManager().getContextId(),
+                        type.getJavaClass(),
+                        type.getTypeClosure(),
+                        target.getBean()) {
+                    /** No caller reaches a private method through the view, which may have no access to its parameters' classes. */
+                    @Override
+                    protected boolean isMethodAccepted(Method method, Class<?> superclass) {
+                        return !Modifier.isPrivate(method.getModifiers()) && super.isMethodAccepted(method, superclass);
+                    }
+                };
         views.addInterface(TargetInstanceProxy.class);
         views.addInterface(LifecycleMixin.class);
         Instantiator<T> instantiator = new ViewInstantiator<>(plain, model, type, views);

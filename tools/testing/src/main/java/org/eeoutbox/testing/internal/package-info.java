@@ -1,4 +1,4 @@
-/** The part of a Jakarta EE server that the test kit needs: CDI, JTA, JPA and JNDI over H2. Not API. */
+/** The part of a Jakarta EE server that the test kit needs: CDI, JTA, JPA and JNDI. Not API. */
 @NullMarked
 package org.eeoutbox.testing.internal;
 

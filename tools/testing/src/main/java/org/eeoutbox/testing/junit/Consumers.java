@@ -4,8 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
@@ -24,6 +24,9 @@ import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.manual.EventCodec;
 import org.eeoutbox.relay.delivery.manual.ManualDelivery;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery.FailureListener;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
+import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -36,12 +39,15 @@ final class Consumers {
     private final ConsumerRegistry registry;
     private final Supplier<Parking> parking;
     private final Map<String, Delivered> delivered = new LinkedHashMap<>();
-    private final Deque<ConsumerFailedException> failures = new ArrayDeque<>();
+    private final ConsumerFailures failures = new ConsumerFailures();
+    private final Set<String> awaitingQuarantine = new HashSet<>();
+    private final boolean reportsParked;
     private ManualDelivery delivery;
     private boolean parks;
     private long sequence;
 
-    Consumers(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
+    Consumers(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks, boolean reportsParked) {
+        this.reportsParked = reportsParked;
         this.parks = parks;
         this.registry = registry;
         this.parking = parking;
@@ -87,8 +93,8 @@ final class Consumers {
     SendResult fromRelay(Claimed row, String source) {
         OutboxEvent event = row.event();
         AtomicReference<@Nullable SendResult> result = new AtomicReference<>();
-        Optional<Throwable> failure = attempt(event.channel(), event.message().type(), () -> {
-            result.set(delivery.claimed(row, source));
+        Optional<Throwable> failure = attempt(event.channel(), event.message().type(), listener -> {
+            result.set(delivery.claimed(row, source, listener));
             return result.get() instanceof SendResult.Decided nack ? Optional.of(nack.cause()) : Optional.empty();
         });
         if (failure.isEmpty() && channels().contains(event.channel())) {
@@ -107,15 +113,18 @@ final class Consumers {
     }
 
     private void receive(String channel, Envelope event) {
-        attempt(channel, event.metadata().type(), () -> delivery.received(channel, event));
+        attempt(channel, event.metadata().type(), listener -> delivery.received(channel, event, listener));
     }
 
-    private Optional<Throwable> attempt(String channel, String type, Supplier<Optional<Throwable>> attempt) {
+    private Optional<Throwable> attempt(
+            String channel, String type, Function<FailureListener, Optional<Throwable>> attempt) {
+        Map<String, Failure> byConsumer = new LinkedHashMap<>();
         Optional<Throwable> failure;
         try {
             // As on a server, the consumer shares neither the caller's thread nor its request context.
             failure = CompletableFuture.supplyAsync(
-                            attempt, task -> RelayRun.daemon(task).start())
+                            () -> attempt.apply(byConsumer::put),
+                            task -> RelayRun.daemon(task).start())
                     .get();
         } catch (ExecutionException e) {
             failure = Optional.of(requireNonNull(e.getCause()));
@@ -123,18 +132,51 @@ final class Consumers {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while a consumer of '" + channel + "' was running.", e);
         }
-        failure.ifPresent(
-                cause -> failures.add(new ConsumerFailedException(channel, type, RedactedException.original(cause))));
+        byConsumer.forEach((consumer, each) -> noteFailure(consumer, channel, type, each));
+        if (failure.isPresent() && (!reportsParked || byConsumer.isEmpty())) {
+            Throwable cause = RedactedException.original(failure.get());
+            if (!failures.meetExpectations(cause)) {
+                failures.add(new ConsumerFailedException(channel, type, cause));
+            }
+        }
         return failure;
     }
 
-    /** Throws and forgets the failures since the last call. */
-    void report() {
-        ConsumerFailedException first = failures.poll();
-        if (first != null) {
-            failures.forEach(first::addSuppressed);
-            failures.clear();
-            throw first;
+    private void noteFailure(String consumer, String channel, String type, Failure failure) {
+        Throwable cause = RedactedException.original(failure.cause());
+        boolean expected = failures.meetExpectations(cause);
+        if (!reportsParked) {
+            return;
         }
+        if (!expected) {
+            failures.add(new ConsumerFailedException(consumer, declaredChannel(channel, consumer), type, cause));
+        }
+        String ofCopies = Parking.channel(channel, consumer);
+        if (failure.kind() == Kind.PERMANENT && parkedChannels().contains(ofCopies)) {
+            awaitingQuarantine.add(ofCopies);
+        }
+    }
+
+    /** The channel as {@code @Incoming} names it, also for a parked copy. */
+    private String declaredChannel(String channel, String consumer) {
+        return channels().stream()
+                .filter(each -> Parking.channel(each, consumer).equals(channel))
+                .findFirst()
+                .orElse(channel);
+    }
+
+    /** Returns and forgets the channels on which copies were parked after a permanent failure. */
+    Set<String> takeChannelsAwaitingQuarantine() {
+        Set<String> channels = Set.copyOf(awaitingQuarantine);
+        awaitingQuarantine.clear();
+        return channels;
+    }
+
+    ManualDelivery delivery() {
+        return delivery;
+    }
+
+    ConsumerFailures failures() {
+        return failures;
     }
 }

@@ -13,6 +13,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
+import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -70,6 +71,22 @@ final class ManualRelay {
         available.removeAll(parked);
         drain(parked, settings, limit);
         drain(available, settings, limit);
+    }
+
+    /**
+     * Quarantines the copies that were just parked after a permanent failure, as a server's relay does a moment later. It calls no
+     * consumer, and does nothing if the test has turned the relay off.
+     */
+    void quarantinePermanentFailures() {
+        ManualDelivery delivery = consumers.delivery();
+        for (String channel : consumers.takeChannelsAwaitingQuarantine()) {
+            channels.settings().ifPresent(settings -> {
+                store.open(channels());
+                OutboxStore copies = new FilteredStore(store, delivery::awaitsQuarantine);
+                new RelayRun(copies, channel, classifier, row -> delivery.claimed(row, settings.source()))
+                        .drain(settings.relay());
+            });
+        }
     }
 
     private void drain(Set<String> available, RelaySettings settings, int limit) {

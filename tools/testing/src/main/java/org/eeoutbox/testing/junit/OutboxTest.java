@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Deploys the application for each test method, with CDI, JTA, JPA and an empty H2 database, and injects the test.
+ * Deploys the application for each test method, with CDI, JTA, JPA and an empty database, and injects the test.
  *
  * <pre>
  * &#64;OutboxTest
@@ -29,6 +29,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * beans.xml} or {@code persistence.xml}. A REST resource needs no scope to be injected.
  * The configuration profile is {@code test}. Such tests never run in parallel
  * with each other.
+ *
+ * <p>With {@code outbox.defaults=4}, a field or method of the test that has CDI's {@code @Produces} replaces the beans of its type
+ * and qualifiers.
  *
  * @see TestOutbox
  */
@@ -60,4 +63,12 @@ public @interface OutboxTest {
      * @return entries of the form {@code key=value}
      */
     String[] config() default {};
+
+    /**
+     * Runs the tests on a database server that their own code starts. By default they use the server in {@code
+     * outbox.testing.database.url}, or else H2.
+     *
+     * @return the class that starts the server
+     */
+    Class<? extends TestDatabase> database() default TestDatabase.class;
 }

@@ -4,49 +4,140 @@ import static java.util.Objects.requireNonNull;
 
 import jakarta.enterprise.inject.Produces;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.internal.InjectedComponents;
+import org.eeoutbox.testing.internal.ServerLogin;
+import org.eeoutbox.testing.internal.TestBeans;
+import org.eeoutbox.testing.internal.TestConfiguration;
+import org.eeoutbox.testing.internal.TestProducer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Ties a container to the life cycle of a test method. */
-final class OutboxTestExtension implements BeforeEachCallback, ParameterResolver {
+final class OutboxTestExtension
+        implements BeforeEachCallback,
+                InvocationInterceptor,
+                BeforeTestExecutionCallback,
+                AfterTestExecutionCallback,
+                ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OutboxTest.class);
+
+    /** The start of a test's application, while it is still to come. */
+    private interface PendingStart {
+        void run() throws IOException, SQLException;
+    }
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, SQLException {
+        Map<String, String> config = new HashMap<>();
+        for (OutboxTest test : annotations(context)) {
+            config.putAll(parse(test.config()));
+        }
+        List<TestProducer> producers = producers(context, config);
+        if (producers.isEmpty()) {
+            start(context, config, producers);
+        } else {
+            // Mockito's extension may come after this one, and startup code may need its mocks.
+            context.getStore(NAMESPACE).put(PendingStart.class, (PendingStart) () -> start(context, config, producers));
+        }
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        startIfPending(context);
+        invocation.proceed();
+    }
+
+    @Override
+    public void beforeTestExecution(ExtensionContext context) throws IOException, SQLException {
+        startIfPending(context);
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        if (context.getExecutionException().isEmpty()) {
+            context.getStore(NAMESPACE).get(TestOutbox.class, TestOutbox.class).assertExpectationsMet();
+        }
+    }
+
+    private static void startIfPending(ExtensionContext context) throws IOException, SQLException {
+        PendingStart start = context.getStore(NAMESPACE).remove(PendingStart.class, PendingStart.class);
+        if (start != null) {
+            start.run();
+        }
+    }
+
+    /** The annotations of the enclosing tests come first. */
+    private static List<OutboxTest> annotations(ExtensionContext context) {
+        return context.getRequiredTestInstances().getAllInstances().stream()
+                .flatMap(test -> AnnotationSupport.findAnnotation(test.getClass(), OutboxTest.class).stream())
+                .toList();
+    }
+
+    private static List<TestProducer> producers(ExtensionContext context, Map<String, String> config) {
+        List<TestProducer> producers = new ArrayList<>(
+                TestProducer.in(context.getRequiredTestInstances().getAllInstances()));
+        // CDI itself finds the producers of a test that is named as a bean.
+        for (OutboxTest test : annotations(context)) {
+            producers.removeIf(
+                    each -> List.of(test.beans()).contains(each.member().getDeclaringClass()));
+        }
+        if (producers.isEmpty()
+                || DefaultSet.of(new TestConfiguration(config).declared()).usesProducersOfTests()) {
+            return producers;
+        }
+        Log.named("org.eeoutbox.testing")
+                .log(
+                        System.Logger.Level.WARNING,
+                        "OUTBOX-605 The producers {0} are ignored. They replace beans only with outbox.defaults=4.",
+                        producers.toString());
+        return List.of();
+    }
+
+    private static void start(ExtensionContext context, Map<String, String> config, List<TestProducer> producers)
+            throws IOException, SQLException {
         List<Object> instances = context.getRequiredTestInstances().getAllInstances();
         Deployment deployment = Deployment.of(context.getRequiredTestClass());
-        Map<String, String> config = new HashMap<>();
-        List<Class<?>> tests = new ArrayList<>();
         List<Class<?>> excluded = new ArrayList<>();
-        for (Object instance : instances) {
-            tests.add(instance.getClass());
-            Optional<OutboxTest> test = AnnotationSupport.findAnnotation(instance.getClass(), OutboxTest.class);
-            if (test.isPresent()) {
-                deployment = deployment.change(
-                        List.of(test.get().beans()), List.of(test.get().exclude()));
-                excluded.addAll(List.of(test.get().exclude()));
-                config.putAll(parse(test.get().config()));
+        Class<? extends TestDatabase> database = null;
+        for (OutboxTest test : annotations(context)) {
+            deployment = deployment.change(List.of(test.beans()), List.of(test.exclude()));
+            excluded.addAll(List.of(test.exclude()));
+            if (test.database() != TestDatabase.class) {
+                database = test.database();
             }
         }
+        ServerLogin server = database == null ? null : StartedDatabase.loginOf(database, context);
+        TestBeans testBeans = new TestBeans(producers, deployment);
+        excluded.addAll(testBeans.replacedClasses());
+        List<Class<?>> tests =
+                instances.stream().<Class<?>>map(Object::getClass).toList();
+
         Container container = new Container();
         context.getStore(NAMESPACE).put(Container.class, (CloseableResource) container::close);
         deployment = deployment.change(List.of(Holder.class), List.of());
-        container.start(InjectedComponents.addTo(deployment, tests, excluded), config);
+        container.start(InjectedComponents.addTo(deployment, tests, excluded), config, testBeans, server);
         TestOutbox outbox = new TestOutbox(container);
         container.beans().select(Holder.class).get().outbox = outbox;
         context.getStore(NAMESPACE).put(TestOutbox.class, outbox);
@@ -73,6 +164,11 @@ final class OutboxTestExtension implements BeforeEachCallback, ParameterResolver
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        try {
+            startIfPending(context);
+        } catch (IOException | SQLException e) {
+            throw new IllegalStateException("The test application did not start: " + e, e);
+        }
         return requireNonNull(
                 context.getStore(NAMESPACE).get(TestOutbox.class),
                 "Each test has its own TestOutbox. Take it in the test method, in @BeforeEach or by @Inject.");

@@ -59,10 +59,8 @@ record StoredEvents(DataSource source, Schema schema) {
 
     /** The database's clock cannot be set, so the due times move towards it. */
     void advance(Duration time) {
-        update(
-                "UPDATE outbox_waiting SET available_at = DATEADD(MILLISECOND, CAST(? AS bigint), available_at)"
-                        + IS_SCHEDULED,
-                -time.toMillis());
+        String shifted = schema.dialect().later().replace("CURRENT_TIMESTAMP", "available_at");
+        update("UPDATE outbox_waiting SET available_at = " + shifted + IS_SCHEDULED, -time.toMillis());
     }
 
     private void makeDue(String reason) {

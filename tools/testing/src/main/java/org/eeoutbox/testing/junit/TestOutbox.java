@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
@@ -50,7 +51,8 @@ public final class TestOutbox {
                 beans.select(Parking.class)::get,
                 new ConfigReader(ConfigProvider.getConfig())
                         .get(Setting.TESTING_PARKING)
-                        .flag());
+                        .flag(),
+                DefaultSet.of(ConfigProvider.getConfig()).failsTestsOnParkedFailures());
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
         tenant = new TenantView(registry.tenancy(), Optional.empty());
@@ -164,7 +166,7 @@ public final class TestOutbox {
     }
 
     /**
-     * Reads the events that have used up their attempts.
+     * Reads the events that have failed permanently or used up their attempts.
      *
      * @return the messages, in the order in which they were stored
      */
@@ -174,8 +176,8 @@ public final class TestOutbox {
 
     /**
      * From now on, parks a consumer's failed events on the channels that have {@code on-failure=park}, as a server
-     * does. Such a failure no longer throws, and the aggregate's later events are parked behind it. Each later {@link #relay}
-     * gives a copy one attempt, and throws if that fails. From {@code outbox.defaults=2} on, the kit does this from the start.
+     * does. The aggregate's later events are parked behind them, and each later {@link #relay} gives a copy one attempt.
+     * From {@code outbox.defaults=2} on, the kit does this from the start. Before set 4, a failure that is parked does not throw.
      *
      * @throws IllegalStateException if no channel has that setting
      */
@@ -203,7 +205,7 @@ public final class TestOutbox {
      * Publishes all that is due, including up to 1,000 events that consumers fire meanwhile. An event whose local
      * consumer fails gets one attempt per call, without the back-off or a wait that the consumer has asked for.
      *
-     * @throws ConsumerFailedException if a consumer has thrown, once the other events are published
+     * @throws ConsumerFailedException if a consumer has failed {@linkplain #expectFailure unexpectedly}, once the other events are published
      */
     public void relay() {
         transactions.requireNone("relay()");
@@ -211,7 +213,7 @@ public final class TestOutbox {
         relay.run(transactions
                 .outside(() -> stored.in(StoredEvents.PENDING, StoredEvents.WAITING))
                 .size());
-        consumers.report();
+        finishDelivery();
     }
 
     /**
@@ -223,7 +225,7 @@ public final class TestOutbox {
     public void redeliver() {
         transactions.requireNone("redeliver()");
         consumers.redeliver();
-        consumers.report();
+        finishDelivery();
     }
 
     /**
@@ -259,7 +261,22 @@ public final class TestOutbox {
         transactions.requireNone("receive()");
         String channel = known(message.channel().orElse(""), consumers.channels(), "Channels with typed consumers");
         consumers.fromOtherService(channel, tenant.stored(message));
-        consumers.report();
+        finishDelivery();
+    }
+
+    /**
+     * Lets consumers fail with an exception for the rest of this test, without a {@link ConsumerFailedException}. Their events are
+     * still parked or quarantined. Calls add up, and the test fails at its end if no such failure has followed.
+     *
+     * @param type a class or superclass of the consumer's exception, or of one of its causes
+     */
+    public void expectFailure(Class<? extends Throwable> type) {
+        consumers.failures().expect(type);
+    }
+
+    /** {@linkplain #expectFailure Expects} at least one failure of a consumer, with any exception. */
+    public void expectFailures() {
+        expectFailure(Throwable.class);
     }
 
     /**
@@ -347,6 +364,15 @@ public final class TestOutbox {
      */
     public OutboxOperations operations() {
         return operations.as("test");
+    }
+
+    void assertExpectationsMet() {
+        consumers.failures().assertExpectationsMet();
+    }
+
+    private void finishDelivery() {
+        relay.quarantinePermanentFailures();
+        consumers.failures().report();
     }
 
     private List<OutboxMessage> read(String... tables) {

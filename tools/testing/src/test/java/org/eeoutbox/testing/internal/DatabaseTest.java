@@ -19,7 +19,7 @@ public class DatabaseTest {
 
     @Test
     void aPolledQueryIsNotAnsweredFromACache() throws SQLException {
-        try (Database database = new Database();
+        try (Database database = Database.inMemory();
                 Connection connection = database.source().getConnection()) {
             database.execute("CREATE TABLE polled AS SELECT 1 AS id");
             database.execute("CREATE ALIAS current_value DETERMINISTIC FOR '"

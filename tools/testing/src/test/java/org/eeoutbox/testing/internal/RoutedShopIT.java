@@ -56,7 +56,7 @@ class RoutedShopIT {
 
     @BeforeEach
     void create() throws SQLException {
-        acme = new Database();
+        acme = Database.inMemory();
         acme.execute(INVOICES);
         RoutedShop.ROUTES.put("acme", acme.source());
         RoutedShop.LISTED.put("acme", acme.source());

@@ -190,9 +190,9 @@ class ConsumerMistakesIT {
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 
-        Consumers kit = new Consumers(registry, () -> null, false);
+        Consumers kit = new Consumers(registry, () -> null, /* parks= */ false, /* reportsParked= */ false);
         kit.fromBroker("orders", encrypted("old", "1"));
-        assertThatThrownBy(kit::report).hasCauseInstanceOf(OutboxPayloadException.class);
+        assertThatThrownBy(kit.failures()::report).hasCauseInstanceOf(OutboxPayloadException.class);
     }
 
     @Test

@@ -12,7 +12,10 @@ public final class BrokerInput {
 
     public BrokerInput(Instance<Object> beans) {
         consumers = new Consumers(
-                beans.select(ChannelExtension.class).get().registry(beans), beans.select(Parking.class)::get, false);
+                beans.select(ChannelExtension.class).get().registry(beans),
+                beans.select(Parking.class)::get,
+                /* parks= */ false,
+                /* reportsParked= */ false);
         consumers.enableParking();
     }
 
@@ -22,6 +25,6 @@ public final class BrokerInput {
 
     /** Throws what a consumer has thrown, unless the event was parked. */
     public void report() {
-        consumers.report();
+        consumers.failures().report();
     }
 }

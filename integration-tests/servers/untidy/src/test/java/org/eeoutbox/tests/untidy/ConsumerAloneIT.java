@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Does not inject the resource, so no deployed bean fires the shared jar's event. */
-@OutboxTest(exclude = Migration.class)
+@OutboxTest(exclude = Migration.class, config = OwnDatabaseIT.ECLIPSELINK)
 @Tag("smoke")
 class ConsumerAloneIT {
     @Inject

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs after packaging, so that the shared classes come from their jar. */
-@OutboxTest(exclude = Migration.class)
+@OutboxTest(exclude = Migration.class, config = OwnDatabaseIT.ECLIPSELINK)
 @Tag("smoke")
 class TestKitIT {
     @Inject

@@ -1,0 +1,90 @@
+package org.eeoutbox.testing.internal;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.jpa.jdbc.Sql;
+
+/**
+ * One test's database on the application's server. An instance exists only after its own {@code CREATE DATABASE} has succeeded,
+ * so it can drop no other.
+ */
+final class ScratchDatabase implements AutoCloseable {
+    private static final String POSTGRES_DENIED = "42501";
+    private static final int MYSQL_DENIED = 1044;
+
+    private final ServerLogin server;
+    private final String name = "outbox_test_" + UUID.randomUUID().toString().replace("-", "");
+
+    ScratchDatabase(ServerLogin server) throws SQLException {
+        this.server = server;
+        try (Connection connection = server.connect()) {
+            Sql sql = Sql.verbatim(connection);
+            try {
+                sql.execute("CREATE DATABASE " + name);
+            } catch (SQLException e) {
+                throw new OutboxConfigurationException(
+                        "The test kit cannot create a database for the test on " + server + ". " + fixFor(e, sql)
+                                + " The server reports: " + e.getMessage(),
+                        e);
+            }
+        }
+    }
+
+    private String fixFor(SQLException failure, Sql sql) throws SQLException {
+        String grant;
+        if (POSTGRES_DENIED.equals(failure.getSQLState())) {
+            grant = "ALTER ROLE "
+                    + sql.strings("SELECT quote_ident(current_user)").get(0) + " CREATEDB";
+        } else if (failure.getErrorCode() == MYSQL_DENIED) {
+            String account = sql.strings("SELECT CURRENT_USER()").get(0);
+            grant = "GRANT ALL ON `outbox\\_test\\_%`.* TO "
+                    + account.replace("`", "``").replaceFirst("(.*)@(.*)", "`$1`@`$2`");
+        } else {
+            return "Remove the cause, or name another server in " + server.origin() + ".";
+        }
+        return "Name another user in " + server.origin() + ", or run as an administrator: " + grant + ";";
+    }
+
+    /** Opens the pool, once it is certain that neither a parameter of the URL nor a proxy leads to another database. */
+    Database open() throws SQLException {
+        Connection connection = server.connect(server.urlOf(name));
+        try {
+            Sql sql = Sql.verbatim(connection);
+            List<String> reached = sql.strings(server.isPostgres() ? "SELECT current_database()" : "SELECT DATABASE()");
+            if (!name.equals(reached.get(0))) {
+                throw new OutboxConfigurationException("The URL in " + server.origin() + " leads to the database '"
+                        + reached.get(0) + "' instead of the one that the test kit has created. Remove the parameter"
+                        + " that selects it, or connect without a proxy.");
+            }
+            Optional<String> schema = server.currentSchema();
+            if (schema.isPresent()) {
+                sql.execute("CREATE SCHEMA IF NOT EXISTS " + schema.get());
+            }
+            return new Database(connection, server.urlOf(name), server.credentials());
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (Connection connection = server.connect()) {
+            Sql sql = Sql.verbatim(connection);
+            if (server.isPostgres()) {
+                sql.execute("DROP DATABASE " + name + " WITH (FORCE)");
+            } else {
+                // By default, a transaction that the test has left open could block this for a year.
+                sql.execute("SET SESSION lock_wait_timeout = 30");
+                sql.execute("DROP DATABASE " + name);
+            }
+        } catch (SQLException | OutboxConfigurationException e) {
+            throw new SQLException(
+                    "The test kit cannot drop its database " + name + " on " + server + ". Drop it yourself.", e);
+        }
+    }
+}

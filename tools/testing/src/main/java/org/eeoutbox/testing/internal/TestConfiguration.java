@@ -1,0 +1,87 @@
+package org.eeoutbox.testing.internal;
+
+import io.smallrye.config.PropertiesConfigSource;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.RelayMode;
+
+/** Combines the application's configuration with the kit's settings, and with the test's overrides above both. */
+public final class TestConfiguration {
+    /** One shard makes the order of events independent of their aggregates' hashes. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            "mp.config.profile",
+            "test",
+            RelayMode.KEY,
+            "polling",
+            "outbox.messaging.derived-names",
+            "true",
+            "outbox.shards",
+            "1",
+            "outbox.retention",
+            "P1D");
+
+    /** Encrypts sensitive events if the application gets its key only in production. */
+    private static final String OWN_KEY = "kit:" + randomKey();
+
+    private static final int ABOVE_SYSTEM_PROPERTIES = 1000;
+
+    private final Map<String, String> values = new HashMap<>(SETTINGS);
+    private final Config declared;
+
+    /** Reads the sources of the thread's class loader. */
+    public TestConfiguration(Map<String, String> overrides) {
+        values.putAll(SmallRyeMetrics.settings());
+        values.putAll(overrides);
+        declared = read(values);
+    }
+
+    /** The configuration before it is adapted to the test's database. */
+    public Config declared() {
+        return declared;
+    }
+
+    boolean declaresSchemaMode(String mode) {
+        return declared.getOptionalValue(Setting.SCHEMA.key(), String.class)
+                .orElse("")
+                .strip()
+                .equalsIgnoreCase(mode);
+    }
+
+    Config adaptedTo(TablePlan tables) {
+        Map<String, String> adapted = new HashMap<>(values);
+        if (declared.getOptionalValue(AesGcmProtector.KEYS_KEY, String.class).isEmpty()) {
+            adapted.putIfAbsent(AesGcmProtector.KEYS_KEY, OWN_KEY);
+        }
+        if (!tables.migrated() || !declaresSchemaMode("await")) {
+            adapted.putIfAbsent(Setting.SCHEMA.key(), "create");
+        }
+        if (tables.schemasAreDatabases()) {
+            adapted.keySet().removeIf(key -> key.endsWith(Setting.TABLE_SCHEMA.key()));
+            adapted.put(Setting.TABLE_SCHEMA.key(), "");
+        }
+        return read(adapted);
+    }
+
+    private static String randomKey() {
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        return Base64.getEncoder().encodeToString(key);
+    }
+
+    private static Config read(Map<String, String> values) {
+        return ConfigProviderResolver.instance()
+                .getBuilder()
+                .forClassLoader(Thread.currentThread().getContextClassLoader())
+                .addDefaultSources()
+                .addDiscoveredSources()
+                .addDiscoveredConverters()
+                .withSources(new PropertiesConfigSource(values, "@OutboxTest", ABOVE_SYSTEM_PROPERTIES))
+                .build();
+    }
+}
