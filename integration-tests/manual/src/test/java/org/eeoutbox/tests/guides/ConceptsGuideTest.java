@@ -98,6 +98,7 @@ class ConceptsGuideTest {
         try (Application shop = project.deploy()) {
             shop.execute("ALTER TABLE invoice ADD CHECK (total < 10)");
             shop.call("Orders", "place", ORDER, TOTAL);
+            shop.outbox().expectFailures();
             shop.outbox().relay();
             assertThat(shop.outbox().parked()).hasSize(1);
 

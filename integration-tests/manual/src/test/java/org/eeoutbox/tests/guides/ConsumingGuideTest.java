@@ -39,10 +39,10 @@ class ConsumingGuideTest {
                     .channel("orders")
                     .json("{}")
                     .build();
-            shop.outbox().receive(newer);
+
             assertThrown("""
                     org.eeoutbox.OutboxPayloadException: An event of type 'order.placed' has version 2, and the consumer reads version 1. Upgrade the consumer.
-                    """, shop.outbox()::relay);
+                    """, () -> shop.outbox().receive(newer));
         }
     }
 

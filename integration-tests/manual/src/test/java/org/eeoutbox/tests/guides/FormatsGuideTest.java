@@ -75,7 +75,7 @@ class FormatsGuideTest {
                         System.out.println(event.getCurrency() + " " +""");
         try (Application shop = project.deploy()) {
             shop.call("Orders", "place", "wrong");
-            shop.outbox().relay();
+            assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             String id = shop.quarantined();
             write(

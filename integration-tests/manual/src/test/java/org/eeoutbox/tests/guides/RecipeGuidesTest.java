@@ -59,7 +59,7 @@ class RecipeGuidesTest {
                 .properties(Guide.quote(RECURRING, "properties", "retention"))
                 .deploy()) {
             shop.call("DailyReport", "fireIfDue", Instant.parse("2027-01-12T12:00:00Z"));
-            shop.outbox().relay();
+
             assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             String id = shop.rows("SELECT id FROM outbox_quarantine").get(0);
 

@@ -74,7 +74,7 @@ class RetriesGuideTest {
         try (Application shop = project.deploy()) {
             shop.call("FakeMailProvider", "respondWith", 503);
             shop.call("Orders", "place", TEN);
-            shop.outbox().relay();
+            assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             for (int attempt = 1; attempt <= 3; attempt++) {
                 assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             }
@@ -85,7 +85,7 @@ class RetriesGuideTest {
 
             shop.call("Orders", "place", ONE);
             shop.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '25' HOUR");
-            shop.outbox().relay();
+
             assertThatThrownBy(shop.outbox()::relay).hasMessageContaining("The mail is a day late.");
             assertThat(shop.outbox().quarantined()).hasSize(2);
         }

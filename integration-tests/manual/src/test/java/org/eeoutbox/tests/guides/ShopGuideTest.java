@@ -26,7 +26,7 @@ class ShopGuideTest {
     static final Guide FAILURES = chapter("05-failures", "touch", "rm mail-down");
 
     @RegisterExtension
-    static final Guide TESTING = chapter("06-testing", "mvn", "jersey");
+    static final Guide TESTING = chapter("06-testing", "mvn", "mockito-core");
 
     @RegisterExtension
     static final Guide KAFKA =
@@ -81,9 +81,8 @@ class ShopGuideTest {
     @Test
     void theShopsTestsPassAndCatchARename() throws Exception {
         Project project = shop().properties(KAFKA.properties("orders-loopback"))
-                .test(Guide.quote("guide/01-getting-started.md", "java", "class BillingTest"))
+                .test(TESTING.java("class BillingTest"))
                 .test(TESTING.java("class OrdersTest"))
-                .test(TESTING.java("class FakeMailService"))
                 .test(TESTING.java("class MailerTest"));
         System.setProperty("updateOutboxContract", "");
         try {
@@ -91,6 +90,9 @@ class ShopGuideTest {
         } finally {
             System.clearProperty("updateOutboxContract");
         }
+
+        project.test(TESTING.java("class BillingTest").replaceFirst("outbox.expectFailure.*", ""));
+        Output.assertThrown(TESTING.block("text", "If the test expects"), project::runTests);
 
         Project renamed = shop().properties(Tutorial.KAFKA).edit("OrderCancelled", "reason", "cause");
         Output.assertThrown(inFolder(TESTING.block("text", "breaks its contract")), renamed::runTests);

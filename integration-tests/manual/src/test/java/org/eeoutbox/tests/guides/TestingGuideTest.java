@@ -1,7 +1,10 @@
 package org.eeoutbox.tests.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -41,6 +44,7 @@ class TestingGuideTest {
             """;
 
     private static final String PARKING = """
+            outbox.expectFailures();
             provider.respondWith(503);
             orders.place(TEN);
             outbox.relay();
@@ -52,19 +56,44 @@ class TestingGuideTest {
             """;
 
     @Test
-    void theDependencyIsThatOfTheTutorial() {
-        assertThat(Guide.read("examples/quickstart/pom.xml"))
-                .containsIgnoringWhitespaces(PAGE.block("xml", "outbox-testing"));
+    void anExpectedFailureMustHappen() throws Exception {
+        Project project = new Project()
+                .test(ORDERS_TEST.replace("outbox.relay();", "outbox.expectFailure(Error.class); outbox.relay();"));
+
+        assertThatThrownBy(project::runTests)
+                .cause()
+                .hasMessageStartingWith("The test expects a consumer to fail with java.lang.Error, but none did.");
     }
 
     @Test
-    void theTutorialsPermanentFailureIsQuarantined() throws Exception {
-        String check = Guide.quote("guide/01-getting-started.md", "java", "PermanentFailureException");
-        new Project()
-                .edit("Billing", "package shop;", "package shop; import org.eeoutbox.PermanentFailureException;")
-                .edit("Billing", "em.persist(", check + "em.persist(")
-                .test(Guide.quote("guide/01-getting-started.md", "java", "class BillingTest"))
+    void theTestsRunOnAnEmbeddedPostgres() throws Exception {
+        assertThat(PAGE.block("xml", "binaries-bom"))
+                .contains(Build.matches("<embedded-postgres-binaries.version>(.*)<", Build.POM));
+        assertThat(PAGE.block("xml", ">embedded-postgres<"))
+                .contains(Build.matches("<embedded-postgres.version>(.*)<", Build.POM));
+
+        needingPostgres()
+                .test(PAGE.java("class ShopPostgres"))
+                .test(ORDERS_TEST.replace("@OutboxTest", PAGE.java("database =")))
                 .runTests();
+    }
+
+    @Test
+    void theTestsRunOnAConfiguredServer() throws Exception {
+        try (Postgres server = Postgres.startNonDurable()) {
+            needingPostgres()
+                    .properties(PAGE.properties("database.url").replace("localhost:5432", "127.0.0.1:" + server.port()))
+                    .test(ORDERS_TEST)
+                    .runTests();
+        }
+    }
+
+    private static Project needingPostgres() throws IOException {
+        return new Project()
+                .edit(
+                        "Billing",
+                        "em.persist(",
+                        "em.createNativeQuery(\"SELECT txid_current()\").getSingleResult(); em.persist(");
     }
 
     /** The first test passes with the mailer too, so one project serves all. */
@@ -80,6 +109,11 @@ class TestingGuideTest {
                         }
                         """)
                 .test(Tutorial.FAKE_MAIL_PROVIDER)
+                .test("""
+                        import static org.mockito.Mockito.*; import org.mockito.*; import org.mockito.junit.jupiter.*;
+                        import org.junit.jupiter.api.extension.*;
+                        %s
+                        """, PAGE.java("class MockedProviderTest"))
                 .test(ORDERS_TEST)
                 .test("""
                         %s
@@ -95,7 +129,6 @@ class TestingGuideTest {
                             @Test void failure(TestOutbox outbox) {
                                 provider.respondWith(503);
                                 orders.place(TEN);
-                                outbox.relay();
                                 System.out.println(org.assertj.core.api.Assertions.catchThrowable(outbox::relay));
                             }
                         }
@@ -103,7 +136,7 @@ class TestingGuideTest {
                 .runTests();
 
         output.assertPrinted("""
-                    org.eeoutbox.testing.junit.ConsumerFailedException: A consumer of channel 'orders@mailer' failed on an event of type 'order.placed': java.lang.IllegalStateException: The provider has answered 503.
+                    org.eeoutbox.testing.junit.ConsumerFailedException: The consumer 'mailer' of channel 'orders' failed on an event of type 'order.placed': java.lang.IllegalStateException: The provider has answered 503.
                     """);
     }
 

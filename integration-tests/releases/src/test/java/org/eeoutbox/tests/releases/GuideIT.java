@@ -84,14 +84,7 @@ class GuideIT {
 
         shop.run("mv later src/test");
         shop.addDependencies(page.next("outbox-testing"));
-        String billing = "src/main/java/shop/Billing.java";
-        shop.edit(billing, "package shop;", "package shop; import org.eeoutbox.PermanentFailureException;");
-        shop.edit(billing, "em.persist(", page.next("signum") + "em.persist(");
-        shop.write("src/test/java/shop/BillingTest.java", page.next("class BillingTest"));
-        assertThat(shop.run("mvn -B -ntp test -DupdateOutboxContract")).contains("Tests run: 2,");
-        // The reader skips the shortcut to Kafka, which PublishedArtifactsIT runs.
-        page.next("outbox-kafka");
-        page.next("orders-loopback");
+        assertThat(shop.run("mvn -B -ntp test -DupdateOutboxContract")).contains("Tests run: 1,");
     }
 
     private void publishing(GuideChapter page) throws IOException {
@@ -121,9 +114,10 @@ class GuideIT {
     }
 
     private void testing(GuideChapter page) throws IOException {
+        page.next("If the test expects"); // ShopGuideTest provokes it.
+        shop.addDependencies(page.next("mockito"));
         assertThat(shop.run(page.next("mvn"))).contains("Tests run: 5,");
         page.next("breaks its contract"); // ShopGuideTest provokes it.
-        shop.addDependencies(page.next("jersey"));
     }
 
     private void kafka(GuideChapter page) throws IOException {

@@ -228,10 +228,7 @@ class PublishedArtifactsIT {
         Path local = build(installed, pom -> pom);
         plain.run(local, local.getParent(), ShopClient::assertDelivers);
 
-        String dependencies = GettingStarted.blocks(GettingStarted.page(), "xml").stream()
-                .filter(block -> block.contains("outbox-kafka"))
-                .findFirst()
-                .orElseThrow();
+        String dependencies = GettingStarted.kafkaDependencies();
         assertDeliversThroughKafka(
                 plain,
                 build(installed, pom -> pom.replace("</dependencies>", dependencies + "</dependencies>")),

@@ -31,9 +31,22 @@ public final class GettingStarted {
                 .collect(Collectors.toMap(Sample::file, Sample::text));
     }
 
-    /** The configuration after the page's section on Kafka. */
+    /** The configuration after the guide's chapter on Kafka. */
     public static String kafkaConfig(String bootstrapServers) throws IOException {
-        return String.join("", blocks(page(), "properties")).replace("localhost:9092", bootstrapServers);
+        return files().get("src/main/resources/" + CONFIG)
+                + ofKafkaChapter("properties", "orders-loopback").replace("localhost:9092", bootstrapServers);
+    }
+
+    /** The dependencies that the guide's chapter on Kafka adds. */
+    public static String kafkaDependencies() {
+        return ofKafkaChapter("xml", "outbox-kafka");
+    }
+
+    private static String ofKafkaChapter(String language, String text) {
+        return Markdown.page("docs/guide/07-kafka.md").code(language).stream()
+                .filter(block -> block.contains(text))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The dependency that the page's test needs. */
