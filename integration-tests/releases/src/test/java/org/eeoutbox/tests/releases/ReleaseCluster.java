@@ -15,9 +15,11 @@ import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.ReleasedJars;
@@ -55,11 +57,13 @@ abstract class ReleaseCluster {
     /** Starts the other servers, and closes the database with them. */
     void start(DatabaseServer started) throws SQLException {
         database = started;
+        String url = database.jdbcUrl()
+                + (database.product() == DatabaseProduct.MYSQL ? "?" + MySql.NO_CLIENT_CERTIFICATE : "");
         server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("payara"))
                 .library(database.product().driverJar())
-                .jdbcResource(JdbcResource.of("jdbc/payments", database))
+                .jdbcResource(JdbcResource.of("jdbc/payments", database).with("URL", url))
                 .autodeploy()
                 .start();
         kafka = KafkaBroker.builder().fast().start();
