@@ -17,7 +17,7 @@ public final class TenantDatabase implements AutoCloseable {
     private volatile boolean down;
 
     public TenantDatabase(String... statements) throws SQLException {
-        database = new Database();
+        database = Database.inMemory();
         for (String statement : statements) {
             database.execute(statement);
         }
