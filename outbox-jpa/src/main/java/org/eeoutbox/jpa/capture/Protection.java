@@ -86,14 +86,22 @@ final class Protection {
 
     /** What an event is to be serialised by; its class may be one that nobody has seen at the start. */
     PayloadSerializer serializerOf(Object event) {
+        Optional<String> found = sensitiveValue(event);
+        return found.isEmpty()
+                ? serializer
+                : protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));
+    }
+
+    /** The first sensitive content among the classes of an event's values. */
+    Optional<String> sensitiveValue(Object event) {
         Optional<Set<Class<?>>> generated = generatedParts(event.getClass());
         for (Class<?> part : generated.isPresent() ? generated.get() : inspector.classesOf(event)) {
             Optional<String> found = content.of(part);
             if (found.isPresent()) {
-                return protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));
+                return found;
             }
         }
-        return serializer;
+        return Optional.empty();
     }
 
     private record Protecting(PayloadSerializer serializer, PayloadProtector protector) implements PayloadSerializer {

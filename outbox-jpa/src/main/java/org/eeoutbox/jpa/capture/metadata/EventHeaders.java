@@ -38,6 +38,11 @@ public final class EventHeaders {
         byClass.put(eventClass, find(eventClass));
     }
 
+    /** The sorted names of the properties whose values a class copies into headers. */
+    public static List<String> propertiesOf(Class<?> eventClass) {
+        return find(eventClass).stream().map(Header::property).sorted().toList();
+    }
+
     public void addTo(OutboxMessage.Builder message, Object event) {
         for (Header header : byClass.computeIfAbsent(event.getClass(), EventHeaders::find)) {
             String value = header.member().read(event, "a header");

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
@@ -80,6 +81,10 @@ final class ApplicationContract {
         }
     }
 
+    DefaultSet defaults() {
+        return DefaultSet.of(codec.config());
+    }
+
     Contract contract() {
         return contract;
     }
@@ -117,13 +122,24 @@ final class ApplicationContract {
                         .filter(channels::contains)
                         .isPresent())
                 .forEach(classes::add);
+        ContractEncryption encryption = new ContractEncryption(codec);
         return classes.stream()
                 .flatMap(type -> EventSelector.of(type, codec.config()).choices().stream())
                 .distinct()
                 .filter(choice -> isConcrete(classOf(choice)))
                 .flatMap(choice -> declarationOf(classOf(choice)).stream()
                         .map(each -> new Published(
-                                each.channel(), each.aggregate(), each.aggregateId(), event(each.channel(), choice))))
+                                each.channel(),
+                                each.aggregate(),
+                                each.aggregateId(),
+                                event(each.channel(), choice),
+                                encryption.of(each.channel(), classOf(choice), samplesOf(choice)))))
+                .toList();
+    }
+
+    private List<Object> samplesOf(Choice choice) {
+        return samples.stream()
+                .filter(sample -> classOf(sample) == classOf(choice))
                 .toList();
     }
 

@@ -69,7 +69,27 @@ record Contract(
     }
 
     /** The aggregate's id is given as the name of the member that holds it. */
-    record Published(String channel, String aggregate, String aggregateId, Event event) {}
+    record Published(String channel, String aggregate, String aggregateId, Event event, Encryption encryption) {}
+
+    /**
+     * How the events of a class are encrypted.
+     *
+     * @param contentType that of the protector
+     * @param coverage {@link #ALL}, or the number of encrypted samples if it depends on an event's values
+     * @param profiles the coverage in each profile in which it differs, by a name such as {@code %prod}
+     * @param headers the properties that are readable in headers
+     */
+    record Encryption(String contentType, int coverage, Map<String, Integer> profiles, List<String> headers) {
+
+        static final int ALL = Integer.MAX_VALUE;
+
+        /** Also stands for every event of a file of release 9 or earlier, which does not record encryption. */
+        static final Encryption NONE = new Encryption("", 0, Map.of(), List.of());
+
+        int coverageIn(String profile) {
+            return profiles.getOrDefault(profile, coverage);
+        }
+    }
 
     /** The channel is empty for an {@code @Idempotent} method that the outbox does not call. */
     record Consumer(String name, String channel, List<Event> reads) {

@@ -51,6 +51,7 @@ final class ContractChanges {
                     reported.add(each.event());
                 }));
         recorded.published().forEach(this::aggregate);
+        problems.addAll(encryptionLosses());
         problems.addAll(ContractDestinations.problems(recorded.destinations(), current.destinations()));
         recorded.consumers().forEach(this::consumer);
         problems.addAll(ParkingChannels.problems(recorded.parking(), current));
@@ -61,6 +62,11 @@ final class ContractChanges {
     /** Each with its effect and what to do. */
     List<String> problems() {
         return List.copyOf(problems);
+    }
+
+    /** The problems that expose new events, however few are stored. */
+    List<String> encryptionLosses() {
+        return ContractEncryption.problems(recorded.published(), current.published());
     }
 
     /** The problems that release 5 did not find, if it wrote the file. They must not break a build that passed. */
@@ -112,6 +118,7 @@ final class ContractChanges {
                 || current.published().stream()
                         .anyMatch(now ->
                                 isNew(now.event(), recorded.published().stream().map(Published::event)))
+                || !current.published().stream().allMatch(now -> ContractEncryption.isIn(recorded.published(), now))
                 || current.consumers().stream().anyMatch(this::hasAdditions);
     }
 

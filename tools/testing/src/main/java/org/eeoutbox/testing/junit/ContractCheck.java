@@ -56,7 +56,9 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
                     + changes.problems().stream()
                             .map(problem -> "- " + problem + "\n")
                             .collect(Collectors.joining())
-                    + "If no stored or in-flight event is affected, " + SWITCH + " to accept the change.");
+                    + "If no stored or in-flight event is affected, "
+                    + (changes.encryptionLosses().isEmpty() ? "" : "and no secret is exposed, ") + SWITCH
+                    + " to accept the change.");
         }
         if (changes.hasAdditions()) {
             LOG.log(
@@ -89,7 +91,19 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
     /** A rewrite does not replace a damaged file either, which may have the only samples of earlier versions. */
     private Contract recorded() {
         try {
-            return new ContractFile(path).read();
+            ContractFile file = new ContractFile(path);
+            String ambiguities = String.join(" ", ContractSyntax.ambiguities(file.content()));
+            if (!ambiguities.isEmpty()) {
+                if (application.defaults().rejectsAmbiguousContracts()) {
+                    throw new JsonException(ambiguities);
+                }
+                LOG.log(
+                        Level.WARNING,
+                        "OUTBOX-613 A part of {0} is ignored. Restore the file from version control. Cause: {1}",
+                        path,
+                        ambiguities);
+            }
+            return file.read();
         } catch (JsonException e) {
             throw new AssertionError(
                     path + " is not a valid contract. Restore it from version control, or delete it and " + SWITCH

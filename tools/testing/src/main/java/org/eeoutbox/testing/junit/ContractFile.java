@@ -6,6 +6,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.eeoutbox.testing.junit.Contract.Consumer;
+import org.eeoutbox.testing.junit.Contract.Encryption;
 import org.eeoutbox.testing.junit.Contract.Event;
 import org.eeoutbox.testing.junit.Contract.Published;
 
@@ -34,20 +37,21 @@ import org.eeoutbox.testing.junit.Contract.Published;
 record ContractFile(Path path) {
 
     private static final JsonString AS_PUBLISHED = Json.createValue("as published");
+    private static final JsonString EVERY_EVENT = Json.createValue("every event");
     private static final Comparator<Event> EVENTS =
             Comparator.comparing(Event::type).thenComparing(Event::subtype).thenComparingInt(Event::version);
 
     /** Throws {@link JsonException} if the file is no contract. */
     Contract read() {
-        try (JsonReader reader =
-                Json.createReader(new StringReader(Files.readString(path).replace("\uFEFF", "")))) {
+        try (JsonReader reader = Json.createReader(new StringReader(content()))) {
             JsonObject json = reader.readObject();
             List<Published> published = objects(json, "published").stream()
                     .map(each -> new Published(
                             text(each, "channel"),
                             text(each, "aggregate"),
                             text(each, "aggregateId"),
-                            event(each, List.of())))
+                            event(each, List.of()),
+                            encryption(each)))
                     .toList();
             List<Consumer> consumers = objects(json, "consumers").stream()
                     .map(each -> new Consumer(
@@ -70,9 +74,41 @@ record ContractFile(Path path) {
                     names(json, "destinations"));
         } catch (ClassCastException e) {
             throw new JsonException("A value has the wrong JSON type.", e);
+        }
+    }
+
+    /** The file's text, without a byte order mark. */
+    String content() {
+        try {
+            return Files.readString(path).replace("\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw new JsonException("The file has another encoding. Save it as UTF-8.", e);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + path.toAbsolutePath(), e);
         }
+    }
+
+    private static Encryption encryption(JsonObject published) {
+        if (!published.containsKey("encryption")) {
+            return Encryption.NONE;
+        }
+        JsonObject json = published.getJsonObject("encryption");
+        Map<String, Integer> profiles = new TreeMap<>();
+        json.getOrDefault("profiles", JsonValue.EMPTY_JSON_OBJECT)
+                .asJsonObject()
+                .forEach((profile, each) -> profiles.put(profile, coverage(each)));
+        List<String> headers = json.getOrDefault("clearHeaders", JsonValue.EMPTY_JSON_ARRAY)
+                .asJsonArray()
+                .getValuesAs(JsonString::getString);
+        return new Encryption(text(json, "contentType"), coverage(member(json, "covers")), profiles, headers);
+    }
+
+    private static int coverage(JsonValue json) {
+        return json.equals(EVERY_EVENT) ? Encryption.ALL : ((JsonNumber) json).intValue();
+    }
+
+    private static JsonValue coverage(int samples) {
+        return samples == Encryption.ALL ? EVERY_EVENT : Json.createValue(samples);
     }
 
     private static Map<String, Set<String>> names(JsonObject json, String name) {
@@ -131,7 +167,8 @@ record ContractFile(Path path) {
                 .add("channel", each.channel())
                 .add("aggregate", each.aggregate())
                 .add("aggregateId", each.aggregateId())
-                .addAll(json(each.event(), List.of()))));
+                .addAll(json(each.event(), List.of()))
+                .addAll(json(each.encryption()))));
         JsonArrayBuilder consumers = Json.createArrayBuilder();
         contract.consumers().stream()
                 .sorted(Comparator.comparing(Consumer::channel).thenComparing(Consumer::name))
@@ -162,6 +199,25 @@ record ContractFile(Path path) {
         JsonObjectBuilder json = Json.createObjectBuilder();
         lists.forEach((key, list) -> json.add(key, Json.createArrayBuilder(list)));
         return json;
+    }
+
+    /** Empty for an event that is not encrypted, whose entry so stays as earlier releases wrote it. */
+    private static JsonObjectBuilder json(Encryption encryption) {
+        if (encryption.equals(Encryption.NONE)) {
+            return Json.createObjectBuilder();
+        }
+        JsonObjectBuilder json = Json.createObjectBuilder()
+                .add("contentType", encryption.contentType())
+                .add("covers", coverage(encryption.coverage()));
+        if (!encryption.profiles().isEmpty()) {
+            JsonObjectBuilder profiles = Json.createObjectBuilder();
+            encryption.profiles().forEach((profile, each) -> profiles.add(profile, coverage(each)));
+            json.add("profiles", profiles);
+        }
+        if (!encryption.headers().isEmpty()) {
+            json.add("clearHeaders", Json.createArrayBuilder(encryption.headers()));
+        }
+        return Json.createObjectBuilder().add("encryption", json);
     }
 
     private static JsonObjectBuilder json(Consumer consumer, List<Published> published) {
