@@ -6,6 +6,7 @@ import jakarta.inject.Singleton;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,16 +15,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.Capture;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.quarkus.internal.CurrentTest;
 import org.eeoutbox.relay.channel.ChannelDeployment;
+import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.manual.EventCodec;
 import org.eeoutbox.relay.delivery.manual.ManualDelivery;
 import org.eeoutbox.relay.engine.RedactedException;
+import org.eeoutbox.testing.server.internal.ConsumerFailure;
 
 /**
  * Inspects and drives the outbox in a {@code @QuarkusTest}, which injects it. It is no bean outside tests. Unlike in the test kit for
@@ -38,23 +43,29 @@ import org.eeoutbox.relay.engine.RedactedException;
 @Singleton
 public final class TestOutbox {
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final TransactionSynchronizationRegistry transactions;
     private final CommittedRows rows;
     private final EventCodec codec;
     private final ManualDelivery delivery;
+    private final CurrentTest test;
+    private final boolean reportsParked;
 
     TestOutbox(
             @Any Instance<Object> beans,
             ChannelDeployment channels,
             Schema schema,
-            TransactionSynchronizationRegistry transactions) {
+            TransactionSynchronizationRegistry transactions,
+            CurrentTest test) {
         ConsumerRegistry consumers = channels.registry(beans);
         this.transactions = transactions;
         this.rows = new CommittedRows(schema);
         this.codec = new EventCodec(beans, consumers, ConfigProvider.getConfig(), JsonbPayloadSerializer::new);
-        this.delivery = new ManualDelivery(consumers, beans.select(Parking.class)::get, false);
+        this.test = test;
+        this.reportsParked = DefaultSet.of(codec.config()).failsTestsOnParkedFailures();
+        this.delivery = new ManualDelivery(consumers, beans.select(Parking.class)::get, reportsParked);
     }
 
     /**
@@ -93,22 +104,64 @@ public final class TestOutbox {
         return rows.quarantined();
     }
 
+    /** {@linkplain #expectFailure Expects} consumers to fail, with any exception. */
+    public void expectFailures() {
+        expectFailure(Throwable.class);
+    }
+
+    /**
+     * Expects a consumer to fail. Until the end of this test, such a failure no longer makes {@code relay} or {@code receive}
+     * throw. The test fails if they find none.
+     *
+     * @param type the class of the consumer's exception or of one of its causes, or a superclass
+     */
+    public void expectFailure(Class<? extends Throwable> type) {
+        test.expect(type);
+    }
+
     /** {@linkplain #relay(Duration) Waits for the relay} for up to a minute. */
     public void relay() {
-        relay(Duration.ofMinutes(1));
+        relay(TIMEOUT);
     }
 
     /**
      * Waits until the relay has published all that is due, including what local consumers fire meanwhile. It does not wait for an event
-     * that is scheduled, quarantined or in the delay before a retry, nor for the consumers behind a broker.
+     * that is scheduled, quarantined or in the delay before a retry.
+     *
+     * <p>From {@code outbox.defaults=4} on, each event of this test must also have reached the application's consumers, even
+     * behind a broker. A consumer's failure is thrown once, after the event has been parked or quarantined.
      *
      * @param timeout how long to wait
-     * @throws AssertionError if events are still due after that time
+     * @throws AssertionError if events are still undelivered after that time, or with a consumer's exception as the cause
      * @throws IllegalStateException in a transaction
      */
     public void relay(Duration timeout) {
         requireNoTransaction("relay()");
         long start = System.nanoTime();
+        awaitConsumers(timeout);
+        awaitDueRows(start, timeout);
+        // An event from before the test may have led to new ones, and a retry may have failed differently.
+        awaitConsumers(timeout);
+    }
+
+    private void awaitConsumers(Duration timeout) {
+        if (reportsParked || test.expectsFailures()) {
+            report(test.watch().await(timeout, /* needsEvent= */ false));
+        }
+    }
+
+    private void report(List<ConsumerFailure> failures) {
+        List<ConsumerFailure> unexpected = new ArrayList<>(failures);
+        unexpected.removeIf(failure -> test.accept(failure.cause()));
+        if (reportsParked) {
+            ConsumerFailure.throwIfAny(
+                    unexpected,
+                    failure -> "\nIf the test expects that, call outbox.expectFailure("
+                            + failure.cause().getClass().getSimpleName() + ".class) first.");
+        }
+    }
+
+    private void awaitDueRows(long start, Duration timeout) {
         for (List<String> busy = rows.busyChannels(); !busy.isEmpty(); busy = rows.busyChannels()) {
             if (System.nanoTime() - start > timeout.toNanos()
                     || Thread.currentThread().isInterrupted()) {
@@ -141,7 +194,8 @@ public final class TestOutbox {
     }
 
     /**
-     * Delivers a message once, under a new id, to the consumers of its channel, and returns when they have committed.
+     * Delivers a message once, under a new id, to the consumers of its channel, and returns when they have committed. From
+     * {@code outbox.defaults=4} on, it is parked for a consumer that fails, as a broker's message would be.
      *
      * @param message with the channel as {@code @Incoming} names it
      * @throws AssertionError if a consumer has failed, with its exception as the cause
@@ -152,11 +206,18 @@ public final class TestOutbox {
         requireNoTransaction("receive()");
         String channel = known(message.channel().orElse(""));
         Envelope event = EventCodec.withKey(EventCodec.envelope(message, Instant.now()));
+        List<ConsumerFailure> failures = new ArrayList<>();
+        ManualDelivery.FailureListener listener = (consumer, each) -> failures.add(
+                new ConsumerFailure(channel, consumer, message.type(), RedactedException.original(each.cause())));
         // As in production, the consumer shares neither the caller's thread nor its request context.
         Optional<Throwable> failure = CompletableFuture.supplyAsync(
-                        () -> delivery.received(channel, event), call -> new Thread(call, "outbox-test").start())
+                        () -> delivery.received(channel, event, listener),
+                        call -> new Thread(call, "outbox-test").start())
                 .join();
-        if (failure.isPresent()) {
+        if (reportsParked && !failures.isEmpty()) {
+            failures.forEach(each -> test.watch().failed(Call.idOf(event), each));
+            awaitConsumers(TIMEOUT);
+        } else if (failure.isPresent() && !test.accept(RedactedException.original(failure.get()))) {
             Throwable cause = RedactedException.original(failure.get());
             throw new AssertionError(
                     "A consumer of channel '" + channel + "' failed on an event of type '" + message.type() + "': "

@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.URL;
 import java.util.List;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.quarkus.TestOutbox;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,7 @@ class ParcelsTest {
 
     @Test
     void aParkedEventIsListedOnceAndDoesNotKeepRelayWaiting() {
+        outbox.expectFailure(PermanentFailureException.class);
         parcels.send("parked", -1);
         parcels.send("parked", 2);
         outbox.relay();

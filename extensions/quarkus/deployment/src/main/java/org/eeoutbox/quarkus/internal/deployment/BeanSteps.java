@@ -25,6 +25,7 @@ import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.WarResources;
 import org.eeoutbox.jpa.wiring.stores.StoreBeans;
 import org.eeoutbox.quarkus.TestOutbox;
+import org.eeoutbox.quarkus.internal.CurrentTest;
 import org.eeoutbox.quarkus.internal.IdentityLogin;
 import org.eeoutbox.quarkus.internal.MissingLogin;
 import org.eeoutbox.quarkus.internal.OutboxOnly;
@@ -78,7 +79,15 @@ public class BeanSteps {
 
     @BuildStep(onlyIf = IsTest.class)
     AdditionalBeanBuildItem testOutbox() {
-        return AdditionalBeanBuildItem.unremovableOf(TestOutbox.class);
+        return AdditionalBeanBuildItem.builder()
+                .addBeanClasses(TestOutbox.class, CurrentTest.class)
+                .setUnremovable()
+                .build();
+    }
+
+    @BuildStep(onlyIfNot = IsTest.class)
+    ExcludedTypeBuildItem testBeans() {
+        return new ExcludedTypeBuildItem("org.eeoutbox.testing.server.**");
     }
 
     @BuildStep
