@@ -54,6 +54,16 @@
     </dependency>
     <dependency>
       <groupId>org.eeoutbox</groupId>
+      <artifactId>outbox-server-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eeoutbox</groupId>
       <artifactId>outbox-cli</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

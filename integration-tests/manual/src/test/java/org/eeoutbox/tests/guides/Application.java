@@ -42,9 +42,9 @@ final class Application implements AutoCloseable {
     private final TestOutbox outbox;
     private Node node;
 
-    Application(Path classes, URLClassLoader loader) throws Exception {
+    Application(Path classes, URLClassLoader loader, Class<?>... moreBeans) throws Exception {
         this.loader = loader;
-        Deployment libraries = Deployment.of(Application.class);
+        Deployment libraries = Deployment.of(Application.class).change(List.of(moreBeans), List.of());
         Thread.currentThread().setContextClassLoader(loader);
         try {
             container.start(with(libraries, classesIn(classes)), Map.of());

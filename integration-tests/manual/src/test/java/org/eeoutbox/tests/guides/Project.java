@@ -105,10 +105,10 @@ final class Project {
         return this;
     }
 
-    /** Starts the test kit on the main sources. */
-    Application deploy() throws Exception {
+    /** Starts the test kit on the main sources, and on any beans that it would not discover. */
+    Application deploy(Class<?>... moreBeans) throws Exception {
         Path classes = build();
-        return new Application(classes, loader(classes));
+        return new Application(classes, loader(classes), moreBeans);
     }
 
     /** Runs the test sources with JUnit. A failure is thrown as the cause of an {@code AssertionError}. */
