@@ -3,6 +3,7 @@ package org.eeoutbox.cli;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -25,7 +26,7 @@ final class CommandList {
     private static String render(Help help) {
         Map<String, Help> others = new LinkedHashMap<>(help.subcommands());
         Map<String, Help> everyday = new LinkedHashMap<>();
-        EVERYDAY.forEach(name -> everyday.put(name, others.remove(name)));
+        EVERYDAY.forEach(name -> everyday.put(name, Objects.requireNonNull(others.remove(name))));
         return help.commandList(everyday) + help.createHeading("%nMore commands:%n") + help.commandList(others);
     }
 }

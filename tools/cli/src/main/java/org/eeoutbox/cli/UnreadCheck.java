@@ -194,9 +194,9 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                         .map(parked -> " --consumer " + parked.consumer())
                         .orElse("");
         return channel.quarantined().value() > 0
-                ? find + "' shows the cause. Fix it and republish the events, or repair, skip or discard them."
+                ? find + "' shows the cause. Fix it and retry the events, or repair, skip or discard them."
                 : find + " --state waiting' shows the cause."
-                        + (stranded ? "" : " Once that is fixed, the events need not be republished.");
+                        + (stranded ? "" : " Once that is fixed, the events are retried by themselves.");
     }
 
     /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */
@@ -238,6 +238,8 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
     }
 
     private static String about(String channel) {
-        return "Channel '" + channel + "': ";
+        return ParkingChannel.parse(channel)
+                .map(parked -> "Consumer '" + parked.consumer() + "' of the channel '" + parked.channel() + "': ")
+                .orElse("Channel '" + channel + "': ");
     }
 }

@@ -175,7 +175,8 @@ class ParkedEventsTest {
         assertThat(run("doctor").out()).doesNotContain(fix);
         sql.update("UPDATE outbox_waiting SET occurred_at = DATEADD(HOUR, -2, NOW()),"
                 + " available_at = DATEADD(HOUR, -1, NOW())");
-        assertThat(run("doctor").out()).contains("Channel 'orders@billing'", "1 h behind", "consumer 'billing'", fix);
+        assertThat(run("doctor").out())
+                .contains("Consumer 'billing' of the channel 'orders'", "1 h behind", "consumer 'billing'", fix);
     }
 
     @Test
@@ -222,11 +223,11 @@ class ParkedEventsTest {
     void doctorSaysThatEventsGoOnOnlyIfTheirConsumerRuns() throws SQLException {
         assertThat(run("doctor").out())
                 .contains("No relay has offered that consumer", "OUTBOX-383", "stranded")
-                .doesNotContain("need not be republished");
+                .doesNotContain("are retried by themselves");
 
         sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, NOW())");
-        assertThat(run("doctor").out()).contains("need not be republished").doesNotContain("stranded");
+        assertThat(run("doctor").out()).contains("are retried by themselves").doesNotContain("stranded");
     }
 
     @Test

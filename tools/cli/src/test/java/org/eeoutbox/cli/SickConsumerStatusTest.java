@@ -71,7 +71,7 @@ class SickConsumerStatusTest {
 
         assertThat(run("doctor").out())
                 .contains("Channel 'orders': ", "pause")
-                .doesNotContain("broker", "Channel 'orders@");
+                .doesNotContain("broker", "unread: Consumer '");
 
         sql.update("UPDATE outbox_subscription SET is_local = FALSE");
         assertThat(run("doctor").out()).contains("reaches the broker");
@@ -342,7 +342,7 @@ class SickConsumerStatusTest {
 
     @Test
     void doctorStillWarnsOfOtherPausesAndOfAPausedConsumersQuarantine() throws SQLException {
-        String warning = "warning +unread: Channel 'orders@billing'";
+        String warning = "warning +unread: Consumer 'billing' of the channel 'orders'";
         run("pause orders --consumer billing --reason outage");
         assertThat(run("doctor").out()).as("a local consumer").containsPattern(warning);
 
