@@ -196,7 +196,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return channel.quarantined().value() > 0
                 ? find + "' shows the cause. Fix it and retry the events, or repair, skip or discard them."
                 : find + " --state waiting' shows the cause."
-                        + (stranded ? "" : " Once that is fixed, the events are retried by themselves.");
+                        + (stranded ? "" : " Once that is fixed, the events need no command.");
     }
 
     /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */

@@ -223,11 +223,11 @@ class ParkedEventsTest {
     void doctorSaysThatEventsGoOnOnlyIfTheirConsumerRuns() throws SQLException {
         assertThat(run("doctor").out())
                 .contains("No relay has offered that consumer", "OUTBOX-383", "stranded")
-                .doesNotContain("are retried by themselves");
+                .doesNotContain("need no command");
 
         sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, NOW())");
-        assertThat(run("doctor").out()).contains("are retried by themselves").doesNotContain("stranded");
+        assertThat(run("doctor").out()).contains("need no command").doesNotContain("stranded");
     }
 
     @Test
