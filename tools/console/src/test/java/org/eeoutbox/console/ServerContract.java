@@ -100,7 +100,7 @@ abstract class ServerContract {
         assertThat(client.get("").body()).isEqualTo("Please log in");
         Reply page = client.send(
                 client.form("../j_security_check", Map.of("j_username", "viewer", "j_password", Client.PASSWORD)));
-        assertThat(page.body()).contains("viewer (read-only)", "Channels");
+        assertThat(page.html().text()).contains("viewer (read-only)", "Channels");
         assertThat(client.get("audit").body()).contains("Actor");
     }
 
