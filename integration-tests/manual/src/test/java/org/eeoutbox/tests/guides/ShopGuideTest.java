@@ -59,7 +59,7 @@ class ShopGuideTest {
     private static String localStatus(Guide page) {
         return page.block("console", "status")
                 .replace(
-                        "No parked event is late, blocked or quarantined. Events in the broker are not counted.",
+                        "Receiving on 1 node. No event is late, blocked or quarantined.",
                         "No event is late, blocked or quarantined.");
     }
 
