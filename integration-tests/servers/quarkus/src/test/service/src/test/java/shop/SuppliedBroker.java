@@ -1,6 +1,7 @@
 package shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import io.quarkus.test.common.WithTestResource;
@@ -36,5 +37,8 @@ public class SuppliedBroker {
         outbox.relay();
 
         assertEquals(1, outbox.committed(Parcels.Sent.class).size());
+
+        parcels.send("refused", -1);
+        assertEquals("No such number", assertThrows(AssertionError.class, outbox::relay).getCause().getMessage());
     }
 }
