@@ -105,7 +105,7 @@ tests:
         exp_alerts:
           - exp_labels: {channel: orders, severity: warning}
             exp_annotations:
-              summary: "orders has quarantined events. Republish or discard them."
+              summary: "orders has quarantined events. Retry, repair or discard them."
               runbook_url: "docs/operations/runbook.md#poison-event"
   - name: a channel does not receive, and has neither a lag nor a failed call to show for it
     interval: 1m

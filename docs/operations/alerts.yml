@@ -60,7 +60,7 @@ groups:
         expr: max by (channel) (outbox_quarantine) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.channel }} has quarantined events. Republish or discard them."
+          summary: "{{ $labels.channel }} has quarantined events. Retry, repair or discard them."
           runbook_url: "docs/operations/runbook.md#poison-event"
       - alert: OutboxAggregatesStandStill
         expr: max by (channel) (outbox_blocked_aggregates) > 100

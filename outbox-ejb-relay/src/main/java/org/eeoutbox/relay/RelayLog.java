@@ -95,7 +95,7 @@ public enum RelayLog implements LogMessage {
     QUARANTINED(
             217,
             Level.ERROR,
-            "%s and is in quarantine after %s (%s). Inspect it with 'outboxctl show %s', then republish or discard it.%s"),
+            "%s and is in quarantine after %s (%s). Inspect it with 'outboxctl show %s', then retry, repair or discard it.%s"),
     /** A channel that had been given up works again. */
     RECONNECTED(
             218,

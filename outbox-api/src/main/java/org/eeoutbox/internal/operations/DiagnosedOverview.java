@@ -36,7 +36,7 @@ public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> no
      *
      * @param status its reason words the cause and the next step
      * @param shownState the state for people: {@code degraded} for a channel whose consumer needs attention, {@code unknown} for a
-     *     broker's consumer without evidence, and otherwise that of the status
+     *     broker's consumer without evidence, {@code unserved} for one that no node runs, and otherwise that of the status
      * @param onlyReported whether the state would be OK but for the nodes' reports
      * @param cause the cause's code, such as {@code calls-hang}
      * @param event the stored event that shows the cause, if there is one

@@ -274,7 +274,7 @@ class LoggingListenerTest {
                 .containsExactly(
                         "OUTBOX-217 Event order-7 (order.placed, sequence 701) of channel 'orders' failed in the consumer 'billing' and is"
                                 + " in quarantine after 1 attempt (IllegalStateException). Inspect it with 'outboxctl show "
-                                + copy.id() + "', then republish or discard it.");
+                                + copy.id() + "', then retry, repair or discard it.");
     }
 
     @Test

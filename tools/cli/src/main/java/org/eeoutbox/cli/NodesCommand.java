@@ -54,9 +54,11 @@ final class NodesCommand extends BaseCommand {
 
     private static void addRows(NodeSummary node, List<List<String>> rows) {
         List<String> work = new ArrayList<>();
-        node.publishes().forEach(each -> work.add("publishes " + each.channel() + " to " + each.destination()));
+        node.publishes()
+                .forEach(each -> work.add((node.state().equals("running") ? "publishes " : "published ")
+                        + each.channel() + " to " + each.destination()));
         for (NodeSummary.Consumes each : node.consumes()) {
-            work.add("runs " + each.consumer() + " on " + each.channel()
+            work.add((each.reception() == null ? "ran " : "runs ") + each.consumer() + " on " + each.channel()
                     + (each.reception() == null ? "" : ": " + each.reception())
                     + (each.lagRecords() == null ? "" : ", lag " + each.lagRecords()));
         }

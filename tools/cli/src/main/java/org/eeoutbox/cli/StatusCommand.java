@@ -15,7 +15,9 @@ import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.ChannelCounts;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.jpa.operations.view.Cause;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.ChannelStatus;
@@ -92,10 +94,12 @@ final class StatusCommand extends BaseCommand {
                     .map(parked -> parked.consumer() + " on " + parked.channel())
                     .orElse(name);
             EventInfo event = row.event();
-            String label = event == null
-                    ? "If " + subject + " was removed"
-                    : "For " + subject + ", " + event.type() + " of "
-                            + event.aggregate().type() + " " + event.plainAggregateId();
+            String label = "If " + subject + " was removed";
+            if (event != null) {
+                label = "For " + subject + ", " + EventWords.title(event);
+            } else if (row.cause().equals(Cause.DESTINATIONS_DIFFER.code())) {
+                label = "For " + subject + ", once the wrong node has stopped";
+            }
             tell(Texts.cell(label, LONGEST_CELL) + ": " + row.command() + tableOptions());
         }
     }

@@ -80,7 +80,7 @@ class FailuresGuideTest {
             shop.assertPrinted(
                     "WARNING OUTBOX-216 … failed in the consumer 'billing' (attempts counted: 1); retrying in …");
             shop.assertPrinted("""
-                    SEVERE OUTBOX-217 Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders' failed in the consumer 'billing' and is in quarantine after 3 attempts (IllegalStateException). Inspect it with 'outboxctl show 01a2bfbf-1cec-70cc-84bd-c53daa1808b7', then republish or discard it.
+                    SEVERE OUTBOX-217 Event 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 (item.ordered, sequence 1) of channel 'orders' failed in the consumer 'billing' and is in quarantine after 3 attempts (IllegalStateException). Inspect it with 'outboxctl show 01a2bfbf-1cec-70cc-84bd-c53daa1808b7', then retry, repair or discard it.
                     """);
             assertThat(shop.printed()).noneMatch(line -> line.contains("OUTBOX-210"));
             shop.assertSession("""

@@ -34,7 +34,7 @@ class RetriesGuideTest {
             shop.call("FakeMailProvider", "respondWith", 422);
             shop.call("Orders", "place", ONE);
             shop.assertPrinted("""
-                    SEVERE OUTBOX-217 Event 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4 (order.placed, sequence 1) of channel 'orders' failed in the consumer 'mailer' and is in quarantine after 1 attempt (PermanentFailureException). Inspect it with 'outboxctl show 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4', then republish or discard it.
+                    SEVERE OUTBOX-217 Event 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4 (order.placed, sequence 1) of channel 'orders' failed in the consumer 'mailer' and is in quarantine after 1 attempt (PermanentFailureException). Inspect it with 'outboxctl show 01a2bfbf-4f31-7a52-9c0e-5d7b21c6e8a4', then retry, repair or discard it.
                     """);
             assertThat(shop.printed()).containsOnlyOnce("mail for 1: 422");
 

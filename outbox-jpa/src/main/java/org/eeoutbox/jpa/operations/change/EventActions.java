@@ -71,10 +71,14 @@ public final class EventActions {
                 && (isQuarantined(row.info())
                         || awaitsRetry(row.info())
                         || waitsAlone(row.info())
-                        || isNext(row.info()))) {
+                        || isNext(row.info())
+                        || isOverdueRetry(session, row.info()))) {
             return discard(session, row, wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate()));
         }
-        return rejected(session, id, row);
+        Decision rejected = rejected(session, id, row);
+        return row != null && waitsFor(row.info(), Waiting.RETRY)
+                ? rejected.followedBy("It can be discarded once that retry has failed, or is a minute overdue.")
+                : rejected;
     }
 
     /** For one of many, whose pending successors would be too costly to count. The caller holds the lock. */
@@ -202,6 +206,13 @@ public final class EventActions {
         return event.hasFailed()
                 && waitsFor(event, Waiting.RETRY)
                 && due.isAfter(session.sql().now());
+    }
+
+    /** An operator's retry keeps others from discarding the event, but not for ever if no node takes it. */
+    private static boolean isOverdueRetry(Session session, EventInfo event) throws SQLException {
+        Instant due = event.waiting().flatMap(EventInfo.Waiting::until).orElse(Instant.MAX);
+        return waitsFor(event, Waiting.RETRY)
+                && due.isBefore(session.sql().now().minus(Duration.ofMinutes(1)));
     }
 
     /** Says where the event is instead. */

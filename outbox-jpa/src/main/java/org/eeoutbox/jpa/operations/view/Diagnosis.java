@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations.view;
 
-import org.eeoutbox.internal.report.Reception;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
@@ -43,6 +43,10 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
             case CONSUMER_STOPPED -> own.calls().stopped() != null;
             case DESTINATIONS_DIFFER -> own.reported().destinations().size() > 1;
             case NOT_RUNNING -> own.reported().missing() != null;
+            case CONSUMER_REMOVED ->
+                state == State.LAGGING
+                        && parkedFor().isPresent()
+                        && own.reported().isRemoved();
             case NOT_RECEIVING -> own.reported().notReceiving().isPresent();
             case STALLED -> own.reported().isStalled();
             case BROKER_BACKLOG -> own.reported().isBehind();
@@ -108,6 +112,9 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
     /** The state that people see. A channel's includes its consumers', and {@code ok} needs evidence. */
     String shownState() {
         State state = state() == State.OK && !troubledConsumers().isEmpty() ? State.DEGRADED : state();
+        if (cause() == Cause.NOT_RUNNING || cause() == Cause.CONSUMER_REMOVED) {
+            state = State.UNSERVED;
+        }
         return state == State.OK && lacksEvidence() ? "unknown" : state.name().toLowerCase(Locale.ROOT);
     }
 

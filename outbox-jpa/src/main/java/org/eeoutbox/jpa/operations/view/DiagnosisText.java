@@ -39,6 +39,8 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
             case CONSUMER_STOPPED -> requireNonNull(own.calls().stopped());
             case DESTINATIONS_DIFFER -> reported().destinationsDiffer();
             case NOT_RUNNING -> reported().notRunning();
+            case CONSUMER_REMOVED ->
+                "No running node reports this consumer, so its parked events stay. Deploy it again, or discard them if it was removed on purpose.";
             case NOT_RECEIVING -> reported().notReceiving();
             case STALLED -> reported().stalled();
             case BROKER_BACKLOG -> reported().behind();
@@ -86,12 +88,8 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
         String consumer = row.parkedFor()
                 .map(parked -> " --consumer " + ShellWord.of(parked.consumer()))
                 .orElse("");
-        if (cause == Cause.NOT_RUNNING) {
-            return ShellWord.printable("outboxctl forget " + ShellWord.of(channel()) + consumer
-                    + " --reason 'removed on purpose' --dry-run");
-        }
         if (row.events(cause) == null) {
-            return null;
+            return reported().command(cause, consumer);
         }
         boolean usable = originalId != null && PLAIN_ID.matcher(originalId).matches();
         String event = usable

@@ -51,7 +51,7 @@ public record EffectQuery(Operator operator) {
         notes.add(
                 notes.isEmpty()
                         ? "A consumer ignores the events that its inbox already has, also in another service."
-                        : REBUILD);
+                        : "If the channel has a broker, that still gets them all. " + REBUILD);
         notes.addAll(pauses(events.stream()
                 .map(event -> event.stored().aggregate().channel())
                 .distinct()

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.operations.view;
 
 import static java.util.Objects.requireNonNullElse;
 
-import org.eeoutbox.internal.report.Reception;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,12 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
@@ -29,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the nodes report about one row of the status.
  *
- * @param destinations each destination of a channel, with the name of a running node that has it
+ * @param destinations each destination of a channel, with the running node that has had it for longest
  * @param running a consumer's reports from running nodes; for a channel, those of the local consumers that can delay it
  * @param missing a consumer's last report, if it is known that no node runs it
- * @param complete whether each running node that consumes the channel writes a report
+ * @param complete whether nodes report here, and each running one that consumes the channel does
  */
 record ReportedFacts(
-        Map<String, String> destinations,
+        Map<String, ReportedNode> destinations,
         List<OnNode> running,
         @Nullable OnNode missing,
         boolean complete) {
@@ -60,12 +61,12 @@ record ReportedFacts(
     }
 
     private static ReportedFacts ofChannel(String channel, NodeReports reports) {
-        Map<String, String> destinations = new TreeMap<>();
+        Map<String, ReportedNode> destinations = new TreeMap<>();
         List<OnNode> local = new ArrayList<>();
         for (ReportedNode node : reports.running()) {
             String destination = node.report().destinations().get(channel);
             if (destination != null) {
-                destinations.put(destination, node.report().name());
+                destinations.putIfAbsent(destination, node);
             }
             for (ConsumerReport each : node.report().consumers()) {
                 if (each.channel().equals(channel)
@@ -75,7 +76,10 @@ record ReportedFacts(
                 }
             }
         }
-        return new ReportedFacts(destinations, local, null, !reports.hasUnreported(channel));
+        String consumed =
+                ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
+        return new ReportedFacts(
+                destinations, local, null, !reports.running().isEmpty() && !reports.hasUnreported(consumed));
     }
 
     /** The row's state if its events show nothing wrong. */
@@ -87,6 +91,11 @@ record ReportedFacts(
             return State.DEGRADED;
         }
         return isBehind() ? State.LAGGING : State.OK;
+    }
+
+    /** Whether a consumer seems to have been removed: it is not expected any more, and no running node has it. */
+    boolean isRemoved() {
+        return complete && missing == null && running.isEmpty();
     }
 
     /** A node whose connector fails, or else any node if all have turned the channel off. */

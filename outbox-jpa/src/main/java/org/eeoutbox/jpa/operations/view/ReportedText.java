@@ -3,22 +3,28 @@ package org.eeoutbox.jpa.operations.view;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import org.eeoutbox.internal.report.Reception;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
 import org.eeoutbox.jpa.store.report.ReportedNode;
+import org.jspecify.annotations.Nullable;
 
 /** The part of {@link DiagnosisText} that words the causes which only the nodes' reports show. */
 record ReportedText(ReportedFacts facts, String channel, Instant now) {
 
     String destinationsDiffer() {
         String nodes = facts.destinations().entrySet().stream()
-                .map(each -> each.getKey() + " on " + each.getValue())
+                .map(each -> each.getKey() + " on " + each.getValue().report().name())
                 .collect(joining(", "));
-        return "Its events are split between destinations: " + nodes + ". Stop the wrong node, or finish the move.";
+        return "Its events are split between destinations: " + nodes
+                + ". Stop the wrong node and replay its events, or finish the move.";
     }
 
     String notRunning() {
@@ -50,10 +56,39 @@ record ReportedText(ReportedFacts facts, String channel, Instant now) {
                 + facts.busiest()
                         .map(name -> "; '" + name + "' takes the most time")
                         .orElse("")
-                + ". Unless that falls, raise outbox.consumer." + channel + ".concurrency.";
+                + (facts.records() > 0 ? ". Unless their number falls" : ". Unless it catches up")
+                + ", raise outbox.consumer." + channel + ".concurrency.";
+    }
+
+    /** Previews the step that a cause needs, if it has one. {@code consumer} is the row's option for that. */
+    @Nullable
+    String command(Cause cause, String consumer) {
+        String subject = ShellWord.printable(ShellWord.of(channel) + consumer);
+        return switch (cause) {
+            case NOT_RUNNING -> "outboxctl forget " + subject + " --reason 'removed on purpose' --dry-run";
+            case CONSUMER_REMOVED ->
+                "outboxctl discard --channel " + subject
+                        + " --include-unpublished --reason 'removed on purpose' --dry-run";
+            case DESTINATIONS_DIFFER ->
+                "outboxctl replay --channel " + subject + " --from " + splitSince()
+                        + " --reason 'wrong destination' --dry-run";
+            default -> null;
+        };
+    }
+
+    /** A little before the second destination's first report, since a node publishes from its start. */
+    private Instant splitSince() {
+        List<Instant> starts = facts.destinations().values().stream()
+                .map(ReportedNode::startedAt)
+                .sorted()
+                .toList();
+        return starts.get(1).minus(NodeReport.VALIDITY).truncatedTo(ChronoUnit.SECONDS);
     }
 
     String unknown() {
+        if (facts.isRemoved()) {
+            return "No parked event is late, and no running node reports this consumer. If it was removed, there is nothing to do.";
+        }
         if (!facts.nodesWith(Reception.WAITING).isEmpty()) {
             return "No parked event is late. The consumer runs, and waits for the broker or for its topic to exist.";
         }

@@ -2,6 +2,7 @@ package org.eeoutbox.tests.reprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -143,11 +144,16 @@ final class BrokerIncidents {
         assertThat(service.gauge("outbox.destination.conflicts")).isOne();
     }
 
-    void stopTheWrongNode() {
+    void stopTheWrongNode(String replay) throws IOException, InterruptedException {
+        service.node().stopHeartbeats();
+        laptop.fire(List.of(new Shop.Placed("1", 1)));
+        rig.awaitDrained();
+        assertThat(service.node().sentToBroker).isEmpty();
         rig.stop(laptop);
+        service.node().startHeartbeats();
         service.node().report();
         assertThat(service.gauge("outbox.destination.conflicts")).isZero();
-        service.fire(List.of(new Shop.Placed("1", 1)));
+        rig.paste(replay);
         rig.awaitDrained();
         assertThat(service.node().sentToBroker).hasSize(1);
     }

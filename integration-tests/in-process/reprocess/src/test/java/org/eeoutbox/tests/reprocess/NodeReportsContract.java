@@ -56,7 +56,7 @@ abstract class NodeReportsContract extends Releases {
         assertThat(row("orders").shownState()).isEqualTo("degraded");
         assertThat(paste("outboxctl nodes"))
                 .containsPattern("running .* publishes orders to kafka:orders")
-                .contains("stopped", "runs billing on orders");
+                .contains("stopped", "ran billing on orders");
         assertThat(paste("outboxctl doctor | grep 'No node runs'")).containsIgnoringCase("advice");
     }
 

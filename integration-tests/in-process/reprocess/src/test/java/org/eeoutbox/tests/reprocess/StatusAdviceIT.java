@@ -177,8 +177,20 @@ class StatusAdviceIT extends Releases {
                         Cause.DESTINATIONS_DIFFER,
                         ORDERS,
                         broker::joinWithoutAConnector,
-                        "kafka:orders on \\d+@.*, local on \\d+@.*. Stop the wrong node",
-                        broker::stopTheWrongNode),
+                        "kafka:orders on \\d+@.*, local on \\d+@.*. Stop the wrong node and replay",
+                        () -> broker.stopTheWrongNode(confirmed())),
+                incident(
+                        Cause.CONSUMER_REMOVED,
+                        BILLING,
+                        this::removeWithAParkedEvent,
+                        "discard them if it was removed",
+                        () -> paste(confirmed())),
+                incident(
+                        Cause.CONSUMER_REMOVED,
+                        BILLING,
+                        this::removeWithAParkedEvent,
+                        "discard them if it was removed",
+                        this::retryInVainAndDiscard),
                 incident(
                         Cause.BACKLOG,
                         ORDERS,
@@ -534,7 +546,38 @@ class StatusAdviceIT extends Releases {
     }
 
     private void repair() throws Exception {
-        paste(requireNonNull(shown.command()).replace("--dry-run", "--yes"));
+        paste(confirmed());
+    }
+
+    private String confirmed() {
+        return requireNonNull(shown.command()).replace("--dry-run", "--yes");
+    }
+
+    private void removeWithAParkedEvent() throws SQLException {
+        failWithLongDelay();
+        eventually().until(() -> row(BILLING).status().waiting().value() == 1);
+        Shop.billing = event -> {};
+        release.fire(List.of(new Shop.Placed("sound", 1)));
+        eventually()
+                .until(() -> database.strings("SELECT id FROM outbox_published").size() == 2);
+        stop(release);
+        deploy(Shop.Placed.class, Shop.Shipping.class).node().startReports();
+        makeRetriesOverdue();
+    }
+
+    private void retryInVainAndDiscard() throws Exception {
+        String id = database.strings("SELECT id FROM outbox_published WHERE aggregateid = '0'")
+                .get(0);
+        String discard = "outboxctl discard " + id + " --reason OPS-17 --yes";
+        paste("outboxctl retry " + id + " --reason OPS-17");
+        assertThat(paste("! " + discard)).contains("a minute overdue");
+        makeRetriesOverdue();
+        paste(discard);
+    }
+
+    private void makeRetriesOverdue() throws SQLException {
+        database.execute(
+                "UPDATE outbox_waiting SET available_at = now() - INTERVAL '2' MINUTE, occurred_at = now() - INTERVAL '1' HOUR");
     }
 
     private void repairEach() throws SQLException {
