@@ -81,6 +81,7 @@ class UpgradePagesIT {
         UUID pending = shop.fire("1", "{}");
 
         if (release == NEWEST) {
+            shop.drain();
             assertThat(database.outboxctl(OPERATOR, "doctor").exitCode())
                     .as("on the old tables")
                     .isZero();

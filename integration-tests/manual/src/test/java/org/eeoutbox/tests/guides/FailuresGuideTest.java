@@ -86,8 +86,8 @@ class FailuresGuideTest {
             shop.assertSession("""
                     $ outboxctl status
                     CHANNEL  CONSUMER  STATE     PENDING  WAITING  QUARANTINED  BLOCKED  OLDEST PENDING  REASON
-                    orders             ok        0        0        0            0        0 s             Its consumer 'billing' needs attention; see that row.
-                    orders   billing   degraded  0        1        1            1        0 s             1 event is quarantined after IllegalStateException. Fix the cause and republish it, or discard it.
+                    orders             degraded  0        1        1            1        0 s             Its consumer 'billing' needs attention; see that row.
+                    orders   billing   degraded  0        1        1            1        0 s             1 event is quarantined after IllegalStateException. Fix the cause and retry it, or repair or discard it.
                     orders   shipping  ok        0        0        0            0        0 s             No event is late, blocked or quarantined.
                     """);
             shop.assertSession("""

@@ -67,10 +67,11 @@ record ReportedText(ReportedFacts facts, String channel, Instant now) {
         return switch (cause) {
             case NOT_RUNNING -> "outboxctl forget " + subject + " --reason 'removed on purpose' --dry-run";
             case CONSUMER_REMOVED ->
-                "outboxctl discard --channel " + subject
-                        + " --include-unpublished --reason 'removed on purpose' --dry-run";
+                "outboxctl discard --channel " + subject + " --include-unpublished --until " + now
+                        + " --reason 'removed on purpose' --dry-run";
             case DESTINATIONS_DIFFER ->
-                "outboxctl replay --channel " + subject + " --from " + splitSince()
+                "outboxctl replay --channel " + subject + " --from " + splitSince() + " --until "
+                        + now.plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.HOURS)
                         + " --reason 'wrong destination' --dry-run";
             default -> null;
         };

@@ -570,6 +570,7 @@ class StatusAdviceIT extends Releases {
                 .get(0);
         String discard = "outboxctl discard " + id + " --reason OPS-17 --yes";
         paste("outboxctl retry " + id + " --reason OPS-17");
+        database.execute("UPDATE outbox_waiting SET available_at = now()");
         assertThat(paste("! " + discard)).contains("a minute overdue");
         makeRetriesOverdue();
         paste(discard);
