@@ -22,7 +22,14 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.internal.report.ConsumerReport;
+import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.jpa.retention.ReadEvents;
+import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.report.JdbcReportWriter;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +94,49 @@ class RunbookIT {
 
         assertThat(run("status")).containsPattern("orders +unserved");
         assertThat(run(OPERATOR, "doctor", 1)).contains("orders");
+    }
+
+    /** StatusAdviceIT has this incident and the next two with real nodes. */
+    @Test
+    @DisplayName("No node runs a consumer")
+    void aStoppedConsumerIsNamedWithItsLastNode() {
+        report("1@old", "kafka:orders", Reception.RECEIVING).stopped();
+
+        assertThat(run("status")).containsPattern("billing +unserved .* 1@old, stopped");
+        assertThat(run("nodes")).containsPattern("1@old +stopped");
+        report("2@new", "kafka:orders", Reception.RECEIVING);
+        assertThat(run("nodes")).containsSubsequence("2@new", "running", "runs billing on orders: receiving");
+    }
+
+    @Test
+    @DisplayName("Nodes publish to different destinations")
+    void bothDestinationsAreNamed() throws SQLException {
+        shop.drain();
+        report("1@server", "kafka:orders", Reception.RECEIVING);
+        ReportWriter laptop = report("2@laptop", "local", Reception.LOCAL);
+
+        assertThat(run("nodes")).contains("publishes orders to kafka:orders", "publishes orders to local");
+        assertThat(run("status")).contains("kafka:orders on 1@server, local on 2@laptop");
+        laptop.stopped();
+        assertThat(run("nodes")).containsOnlyOnce("publishes");
+    }
+
+    @Test
+    @DisplayName("A consumer receives nothing")
+    void theNodeThatDoesNotReceiveIsNamed() {
+        report("1@sound", "kafka:orders", Reception.RECEIVING);
+        report("2@cut-off", "kafka:orders", Reception.NOT_RECEIVING);
+
+        assertThat(run("status")).contains("The node 2@cut-off does not receive");
+    }
+
+    private ReportWriter report(String node, String destination, Reception reception) {
+        var intake = new ConsumerReport.Intake(reception, null, Duration.ZERO, Duration.ZERO);
+        var billing = new ConsumerReport("orders", "billing", intake, ConsumerReport.Calls.NONE, null);
+        Schema schema = new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        ReportWriter writer = new JdbcReportWriter(schema.runner(pool), System::nanoTime);
+        writer.write(new NodeReport(UUID.randomUUID(), node, Map.of("orders", destination), List.of(billing)));
+        return writer;
     }
 
     /** The console's IncidentIT has the same incident with real consumers. */
