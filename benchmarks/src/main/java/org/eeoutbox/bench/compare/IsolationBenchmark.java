@@ -1,11 +1,16 @@
 package org.eeoutbox.bench.compare;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.KafkaBroker;
@@ -30,6 +35,12 @@ final class IsolationBenchmark implements Callable<Integer> {
     @Option(names = "--checkout")
     private Path checkout = Path.of(".");
 
+    @Option(names = "--baseline")
+    private @Nullable Path baseline;
+
+    @Option(names = "--parked")
+    private int parked = 10_000;
+
     @Option(names = "--check")
     private boolean check;
 
@@ -40,7 +51,11 @@ final class IsolationBenchmark implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws SQLException, IOException, InterruptedException {
+    public Integer call() throws Exception {
+        List<String> retries = RetriesBenchmark.ROWS.keySet().stream()
+                .filter(row -> selected == null ? servers.contains("payara") : selected.contains(row))
+                .sorted()
+                .toList();
         List<IsolationRow> rows = Arrays.stream(IsolationRow.values())
                 .filter(row -> selected == null || selected.contains(row.option()))
                 .toList();
@@ -48,20 +63,26 @@ final class IsolationBenchmark implements Callable<Integer> {
                         .config("track_commit_timestamp", "on")
                         .config("checkpoint_timeout", "1h")
                         .start();
-                KafkaBroker broker = rows.contains(IsolationRow.FAILS_KAFKA)
+                KafkaBroker broker = rows.contains(IsolationRow.FAILS_KAFKA) || !retries.isEmpty()
                         ? KafkaBroker.builder().start()
                         : null) {
-            for (String server : servers.stream().distinct().toList()) {
+            for (String server : rows.isEmpty() ? Set.<String>of() : new LinkedHashSet<>(servers)) {
                 Run.say("Starting " + server);
                 String settings = broker == null ? "" : kafkaChannel(broker, server);
                 measure(new IsolationApplication(postgres, server, checkout, settings), server.equals("payara"), rows);
+            }
+            if (!retries.isEmpty()) {
+                Map<String, Path> versions = baseline == null
+                        ? Map.of(RetriesBenchmark.CURRENT, checkout)
+                        : Map.of(RetriesBenchmark.CURRENT, checkout, "baseline", baseline);
+                missedRows += new RetriesBenchmark(postgres, requireNonNull(broker), parked).run(versions, retries);
             }
         }
         System.out.println(missedRows == 0 ? "No row misses a limit." : "Rows that miss a limit: " + missedRows + ".");
         return check && missedRows > 0 ? 1 : 0;
     }
 
-    private static String kafkaChannel(KafkaBroker broker, String topic) {
+    static String kafkaChannel(KafkaBroker broker, String topic) {
         broker.createTopic(topic, Topic.PARTITIONS);
         return """
                 mp.messaging.outgoing.kafka.connector=outbox-kafka

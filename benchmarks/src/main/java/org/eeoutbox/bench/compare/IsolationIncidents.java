@@ -113,17 +113,17 @@ final class IsolationIncidents {
     }
 
     /** Waits until all events have taken effect, or wait for an operator. What is missing then shows in the result. */
-    private void drain() throws SQLException, InterruptedException {
+    void drain() throws SQLException, InterruptedException {
         if (!await(() -> count(DUE) == 0 && (log().missing() == 0 || count(QUARANTINED) > 0))) {
             Run.say("Events are still waiting after " + DRAIN_TIMEOUT.toMinutes() + " minutes; going on");
         }
     }
 
-    private interface Condition {
+    interface Condition {
         boolean holds() throws SQLException;
     }
 
-    private static boolean await(Condition condition) throws SQLException, InterruptedException {
+    static boolean await(Condition condition) throws SQLException, InterruptedException {
         long start = System.nanoTime();
         while (!condition.holds()) {
             if (System.nanoTime() - start > DRAIN_TIMEOUT.toNanos()) {
@@ -134,17 +134,17 @@ final class IsolationIncidents {
         return true;
     }
 
-    private void fire(String order, int change) {
+    void fire(String order, int change) {
         String channel = order.substring(0, order.indexOf('.'));
         Web.get(application.resolve("change?channel=%s&order=%s&change=%d".formatted(channel, order, change)));
     }
 
-    private OrderLog log() throws SQLException {
+    OrderLog log() throws SQLException {
         return new OrderLog(Sql.verbatim(observer)
                 .list(row -> new Step(row.getString(1), row.getString(2), row.getInt(3), row.getLong(4)), STEPS));
     }
 
-    private int count(String query) throws SQLException {
+    int count(String query) throws SQLException {
         return Sql.verbatim(observer).list(row -> row.getInt(1), query).get(0);
     }
 }

@@ -14,8 +14,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PaymentService implements AutoCloseable {
 
-    /** Part of the id of an order for which {@link Fault#FAILS_SLOWLY_FOR_POISON} fails. */
+    /** Part of the id of an order for which the faults for poison fail. */
     static final String POISON = "poison";
+
+    /** How long a call takes to fail with {@link Fault#FAILS_SOON_FOR_POISON}. */
+    static final int SOON_MILLIS = 80;
 
     private static final int OK = 204;
     private static final int UNAVAILABLE = 503;
@@ -25,6 +28,8 @@ final class PaymentService implements AutoCloseable {
         DOWN,
         FAILS_SLOWLY,
         FAILS_SLOWLY_FOR_POISON,
+        FAILS_AT_ONCE_FOR_POISON,
+        FAILS_SOON_FOR_POISON,
         SLOW,
         /** Responds only when the fault ends, and then with an error, like a service that is restarted. */
         HANGS
@@ -68,6 +73,8 @@ final class PaymentService implements AutoCloseable {
             case DOWN -> UNAVAILABLE;
             case FAILS_SLOWLY -> after(4_000, UNAVAILABLE);
             case FAILS_SLOWLY_FOR_POISON -> order.contains(POISON) ? after(4_000, UNAVAILABLE) : OK;
+            case FAILS_AT_ONCE_FOR_POISON -> order.contains(POISON) ? UNAVAILABLE : OK;
+            case FAILS_SOON_FOR_POISON -> order.contains(POISON) ? after(SOON_MILLIS, UNAVAILABLE) : OK;
             case SLOW -> after(2_000, OK);
             case HANGS -> {
                 current.ended().await();

@@ -1,0 +1,93 @@
+package org.eeoutbox.bench.compare;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.eeoutbox.bench.compare.PaymentService.Fault;
+import org.jspecify.annotations.NullMarked;
+
+/** Takes one channel of one application through the steps of {@link RetriesBenchmark}. */
+@NullMarked
+record RetryLoad(IsolationIncidents shop, Database database, PaymentService service, String channel) {
+
+    private static final int EVENTS_PER_SECOND = 30;
+    private static final Duration ROUND = Duration.ofSeconds(8);
+    private static final String ATTEMPTS = "SELECT COALESCE(SUM(attempts), 0) FROM outbox_waiting";
+
+    /** The median lag of healthy events in milliseconds, and the failed retries a second. */
+    record Round(double lag, double retries) {}
+
+    /** Healthy events come in between, so that the circuit breaker sees poison events and no outage. */
+    void park(int events) throws SQLException, InterruptedException {
+        service.set(Fault.FAILS_AT_ONCE_FOR_POISON);
+        for (int i = 0; i < events; i++) {
+            shop.fire(channel + "." + PaymentService.POISON + "." + i, 1);
+            if (i % 10 == 0) {
+                fireHealthy();
+            }
+        }
+        if (!IsolationIncidents.await(() -> {
+            fireHealthy();
+            return shop.count("SELECT COUNT(*) FROM outbox_waiting WHERE reason = 'retry'") >= events;
+        })) {
+            throw new IllegalStateException("The poison events of '" + channel + "' were not parked in time.");
+        }
+        service.set(Fault.FAILS_SOON_FOR_POISON);
+        // As after some hours of retries. The circuit breaker may have spared them their first attempts.
+        database.execute("UPDATE outbox_waiting SET attempts = 20, error_kind = 'IOException' WHERE id IN"
+                + " (SELECT id FROM outbox_waiting WHERE reason = 'retry' FOR UPDATE SKIP LOCKED)");
+        makeRetriesDue();
+    }
+
+    /** Fires healthy events for a while, and waits for their effects. */
+    Round round() throws SQLException, InterruptedException {
+        int attempts = shop.count(ATTEMPTS);
+        long start = System.currentTimeMillis();
+        if (new ScheduledClients(2, EVENTS_PER_SECOND, ROUND, i -> fireHealthy())
+                        .join()
+                        .failed()
+                > 0) {
+            throw new IllegalStateException("A request has failed.");
+        }
+        long end = System.currentTimeMillis();
+        double retries = (shop.count(ATTEMPTS) - attempts) * 1e3 / (end - start);
+        IsolationIncidents.await(() -> lags(start, end).stream().allMatch(OrderLog.Lag::delivered));
+        long[] millis = lags(start, end).stream()
+                .mapToLong(OrderLog.Lag::millis)
+                .sorted()
+                .toArray();
+        return new Round((double) millis[millis.length / 2], retries);
+    }
+
+    /** Fixes the service, and returns the seconds until all parked events have taken effect. */
+    double fix() throws SQLException, InterruptedException {
+        long start = System.currentTimeMillis();
+        service.set(Fault.NONE);
+        // A call that was running at the fix still fails, and gets a new delay.
+        IsolationIncidents.await(() -> {
+            makeRetriesDue();
+            return shop.count("SELECT COUNT(*) FROM outbox_waiting") == 0;
+        });
+        shop.drain();
+        OrderLog log = shop.log();
+        if (log.missing() + log.wrong() > 0) {
+            throw new IllegalStateException(log.missing() + " effects are missing, and " + log.wrong() + " repeated.");
+        }
+        database.execute("TRUNCATE order_log");
+        return (log.lastCommit() - start) / 1e3;
+    }
+
+    private void makeRetriesDue() throws SQLException {
+        database.execute(
+                "UPDATE outbox_waiting SET available_at = now() WHERE reason = 'retry' AND available_at > now()");
+    }
+
+    private List<OrderLog.Lag> lags(long start, long end) throws SQLException {
+        return shop.log().lags(start, end, System.currentTimeMillis());
+    }
+
+    private void fireHealthy() {
+        shop.fire(channel + ".healthy." + UUID.randomUUID(), 1);
+    }
+}

@@ -1,0 +1,142 @@
+package org.eeoutbox.bench.compare;
+
+import static java.util.Objects.requireNonNull;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.eeoutbox.bench.kit.Stage;
+import org.eeoutbox.lab.War;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bin/bench stages}: where the time from a commit to a Kafka consumer goes, and how much of it any sender would need. */
+@Command(name = "stages")
+@NullMarked
+final class StagesBenchmark implements Callable<Integer> {
+
+    private static final String APP = "org.eeoutbox.bench.app.";
+    private static final Path ROOT = Path.of("benchmarks").toAbsolutePath();
+
+    @Option(names = "--rounds")
+    private int rounds = 5;
+
+    @Option(names = "--quick")
+    private boolean quick;
+
+    @Option(names = "--jvm")
+    private List<String> jvm = new ArrayList<>();
+
+    @Option(names = "--baseline")
+    private @Nullable Path baselineWar;
+
+    /** One of the two ways in which a server sends. */
+    private record Sender(String name, PayaraOutbox server, Topic topic, String path) {}
+
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new StagesBenchmark()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Lab.Site site = new Lab.Site(ROOT.resolve("target/run"), ROOT.resolve("app/target/bench.war"), ROOT, ROOT, jvm);
+        try (Lab lab = Lab.open(site, List.of(), new Failures())) {
+            Sender outbox = start(lab, "outbox", site.war());
+            List<Sender> senders =
+                    new ArrayList<>(List.of(outbox, new Sender("direct", outbox.server(), outbox.topic(), "direct")));
+            if (baselineWar != null) {
+                senders.add(start(lab, "baseline", baselineWar));
+            }
+            Run.say("Warming up");
+            measure(senders, new Traffic.Phase(600, quick ? 1 : 25, 1), 2);
+            for (int rate : List.of(200, 1_000)) {
+                Table table = measure(senders, new Traffic.Phase(rate, quick ? 1 : 5, 1), rounds);
+                for (Sender other : senders.subList(1, senders.size())) {
+                    table.ratios(outbox.name(), other.name(), List.of(Latency.MEDIAN))
+                            .forEach(ratio -> table.add(other.name(), "outbox's p50 / this", ratio));
+                }
+                System.out.println(table.markdown());
+            }
+        }
+        return 0;
+    }
+
+    private static Sender start(Lab lab, String name, Path original) throws IOException, SQLException {
+        War war = War.copy(
+                        original, Files.createDirectories(lab.site().directory().resolve(name + "-war")))
+                .withResource("META-INF/services/jakarta.enterprise.inject.spi.Extension", APP + "TimedClaims");
+        PayaraOutbox server = lab.server(
+                name, war.path(), Map.of("mp.messaging.outgoing.outbox.interceptor.classes", APP + "StageTimes$Sends"));
+        lab.add(server);
+        server.database()
+                .execute(
+                        "CREATE TABLE outboxevent (id uuid PRIMARY KEY, aggregatetype text, aggregateid text, type text, payload bytea)");
+        server.awaitReady();
+        return new Sender(name, server, requireNonNull(lab.contenders().get(server)), "outbox");
+    }
+
+    private static Table measure(List<Sender> senders, Traffic.Phase phase, int rounds) throws InterruptedException {
+        Table table = new Table("The median of each stage at " + phase.perSecond() + " events/s, in ms", "sender");
+        List<Sender> order = new ArrayList<>(senders);
+        for (int round = 0; round < rounds; round++) {
+            for (Sender sender : order) {
+                measure(table, sender, phase);
+            }
+            Collections.reverse(order);
+        }
+        return table;
+    }
+
+    private static void measure(Table table, Sender sender, Traffic.Phase phase) throws InterruptedException {
+        OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        Arrivals arrivals = sender.topic().arrivals(phase.events());
+        machine.getCpuLoad(); // The next reading covers the time from here.
+        long[] arrived = arrivals.since(sender.server()
+                        .get("stages/" + sender.path() + "?events=" + phase.events() + "&rate=" + phase.perSecond()))
+                .arrived();
+        double busy = machine.getCpuLoad();
+        long[][] begun = sender.server()
+                .get("stages/times")
+                .lines()
+                .map(line -> Arrays.stream(line.split(" ", -1))
+                        .mapToLong(Long::parseLong)
+                        .toArray())
+                .toArray(long[][]::new);
+        for (Stage stage : Stage.values()) {
+            long[] starts = column(begun, stage.ordinal());
+            long[] ends = stage == Stage.ARRIVAL ? arrived : column(begun, stage.ordinal() + 1);
+            if (starts[0] != 0 && ends[0] != 0) {
+                table.add(
+                        sender.name(),
+                        stage.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        median(new Journeys(starts, ends)));
+            }
+        }
+        Journeys whole = new Journeys(column(begun, Stage.WAKE_UP.ordinal()), arrived);
+        table.add(sender.name(), Latency.MEDIAN, median(whole));
+        table.add(sender.name(), Latency.P99, whole.p99(0, arrived.length));
+        table.add(sender.name(), "CPU busy, %", 100 * busy);
+    }
+
+    private static long[] column(long[][] rows, int column) {
+        return Arrays.stream(rows).mapToLong(row -> row[column]).toArray();
+    }
+
+    private static double median(Journeys journeys) {
+        int events = journeys.arrived().length;
+        return journeys.millis(0, events)[events / 2];
+    }
+}
