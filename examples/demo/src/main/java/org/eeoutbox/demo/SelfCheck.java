@@ -1,6 +1,6 @@
 package org.eeoutbox.demo;
 
-/** Warms the services up, then puts the load on them. */
+/** Puts the load on the services, after a warm-up if their latency is to be measured. */
 final class SelfCheck {
 
     private static final Round.Load WARM_UP = new Round.Load("warm-up-", 2_000, 0, 0);
@@ -22,10 +22,13 @@ final class SelfCheck {
      * @return the verdict on the load; on the warm-up if that went wrong already
      */
     Verdict run(int orders, int rate, int kills) throws InterruptedException {
+        Round.Load load = new Round.Load("customer-", orders, rate, kills);
+        if (kills > 0) {
+            // Restarted services are cold anyway.
+            return new Round(servers, load, progress).run();
+        }
         Verdict first = new Round(servers, WARM_UP, progress).run();
         progress.say("  warm-up  " + first.line());
-        return first.good()
-                ? new Round(servers, new Round.Load("customer-", orders, rate, kills), progress).run()
-                : first;
+        return first.good() ? new Round(servers, load, progress).run() : first;
     }
 }
