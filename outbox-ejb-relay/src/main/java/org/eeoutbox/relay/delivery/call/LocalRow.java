@@ -46,7 +46,7 @@ public final class LocalRow {
     }
 
     /** Whether an earlier claim has tried to deliver the event without success. */
-    boolean isRetry() {
+    public boolean isRetry() {
         return row.isRetry();
     }
 

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.local;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.TenantException;
@@ -22,10 +23,12 @@ final class RowTask implements BatchableTask, StoreGate.Task {
     private final LocalClaim.Link link;
     private final Delivery delivery;
     private final DeliveredAhead ahead;
+    private final AtomicBoolean lastRetryFailed;
     private final Consumer<SendResult> result;
     private volatile @Nullable TenantException refusal;
 
-    RowTask(LocalClaim.Link link, DeliveredAhead ahead, Consumer<SendResult> result) {
+    RowTask(LocalClaim.Link link, DeliveredAhead ahead, AtomicBoolean lastRetryFailed, Consumer<SendResult> result) {
+        this.lastRetryFailed = lastRetryFailed;
         this.ahead = ahead;
         this.link = link;
         this.delivery = link.delivery();
@@ -45,7 +48,16 @@ final class RowTask implements BatchableTask, StoreGate.Task {
                 : finish(action.toResult());
     }
 
+    /** Once a retry has succeeded, the others take their turn again, and so drain at full speed after a fix. */
+    @Override
+    public boolean givesWay() {
+        return link.row.isRetry() && lastRetryFailed.get();
+    }
+
     private DeliveryJob.Next finish(SendResult ended) {
+        if (link.row.isRetry()) {
+            lastRetryFailed.set(!ended.equals(SendResult.ACKED));
+        }
         return DeliveryJob.Next.finish(() -> result.accept(ended));
     }
 

@@ -20,6 +20,11 @@ public final class DeliveryJob {
         /** A call has ignored its interrupt, and counts as failed. Another thread runs the task again, without waiting for it. */
         default void timedOut(Call call, CallTimeoutException cause) {}
 
+        /** Whether the task is a retry that will probably fail again, so that other jobs go first. Asked under the scheduler's lock. */
+        default boolean givesWay() {
+            return false;
+        }
+
         /** How many events the task can add to a batch: its own, and later ones of its aggregate that have no job yet. */
         default int batchable(int most) {
             return 0;

@@ -17,16 +17,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The order of a scheduler's jobs: only the first of each lane can run, and those run in the order in which they became ready. Not thread-safe. */
+/**
+ * The order of a scheduler's jobs. Only the first of each lane can run, and those run in the order in which they became ready, except
+ * that failing retries give way. Not thread-safe.
+ */
 final class Lanes {
 
     private static final Comparator<DeliveryJob> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
+
+    /** How many jobs may pass a retry, so that a backlog does not starve it. */
+    private static final int MAX_PASSING = 20;
 
     private final Map<Object, Queue<DeliveryJob>> lanes = new HashMap<>();
     private final Queue<DeliveryJob> ready = new ArrayDeque<>();
     private final Queue<DeliveryJob> delayed = new PriorityQueue<>(BY_DUE_TIME);
     private final List<DeliveryJob> heldBack = new ArrayList<>();
     private final Consumer<DeliveryJob> onReady;
+    private int passing;
 
     Lanes(Consumer<DeliveryJob> onReady) {
         this.onReady = onReady;
@@ -46,15 +53,28 @@ final class Lanes {
 
     @Nullable
     DeliveryJob poll() {
+        DeliveryJob first = ready.peek();
+        if (first != null && first.task.givesWay() && passing < MAX_PASSING) {
+            DeliveryJob other = pollFirst(job -> !job.task.givesWay());
+            if (other != null) {
+                passing++;
+                return other;
+            }
+        }
+        passing = 0;
         return ready.poll();
     }
 
     /** Removes and returns the first ready job that can share a batch with {@code first}. */
     @Nullable
     DeliveryJob pollBatchable(DeliveryJob first) {
+        return pollFirst(job -> job.batchable(1) > 0 && job.canShareBatchWith(first));
+    }
+
+    private @Nullable DeliveryJob pollFirst(Predicate<DeliveryJob> which) {
         for (Iterator<DeliveryJob> jobs = ready.iterator(); jobs.hasNext(); ) {
             DeliveryJob job = jobs.next();
-            if (job.batchable(1) > 0 && job.canShareBatchWith(first)) {
+            if (which.test(job)) {
                 jobs.remove();
                 return job;
             }
