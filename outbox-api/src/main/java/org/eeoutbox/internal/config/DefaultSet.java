@@ -110,6 +110,33 @@ public final class DefaultSet {
         return number >= 4;
     }
 
+    /**
+     * With sets 1 to 3, a test may deploy a bean that migrates a database of its own choice.
+     *
+     * @return whether the test kit refuses such a bean, instead of warning
+     */
+    public boolean confinesMigrationsInTests() {
+        return number >= 4;
+    }
+
+    /**
+     * With sets 1 to 3, a test gets an EJB's exceptions unwrapped, and may call its non-public methods.
+     *
+     * @return whether such calls end as on a server
+     */
+    public boolean appliesEjbRulesInTests() {
+        return number >= 4;
+    }
+
+    /**
+     * With sets 1 to 3, a test deploys although a REST client's interface is not registered.
+     *
+     * @return whether the test kit fails that deployment
+     */
+    public boolean checksRestClientsInTests() {
+        return number >= 4;
+    }
+
     boolean refusesMistakes() {
         return number >= 4;
     }

@@ -52,6 +52,8 @@ public final class Container implements AutoCloseable {
                 started != null ? started : ServerLogin.of(settings.declared()).orElse(null);
         TablePlan tables = TablePlan.of(server, deployment);
         Config config = settings.adaptedTo(tables);
+        DefaultSet defaults = DefaultSet.of(config);
+        MigrationTargets.check(deployment, testBeans, defaults);
         register(config, loader);
         database = server == null ? openH2(config) : openScratchDatabase(server);
         PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database, tables);
@@ -61,9 +63,9 @@ public final class Container implements AutoCloseable {
         opened.push(units);
         explainMissingRestRuntime();
 
-        SessionBeans sessionBeans = new SessionBeans(deployment, testBeans);
+        SessionBeans sessionBeans = new SessionBeans(deployment, testBeans, defaults);
         StartupCode startup = new StartupCode(tables, tables.migrated() && !settings.declaresSchemaMode("create"));
-        weld = withLibraries(builder(deployment), DefaultSet.of(config))
+        weld = withDefaults(builder(deployment), defaults)
                 .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
                 .addExtensions(startup, testBeans, sessionBeans, restContexts(deployment, config))
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
@@ -104,9 +106,15 @@ public final class Container implements AutoCloseable {
         return pool;
     }
 
-    private static Weld withLibraries(Weld builder, DefaultSet defaults) {
+    private static Weld withDefaults(Weld builder, DefaultSet defaults) {
         if (defaults.resetsMetricsInTests()) {
             SmallRyeMetrics.reset();
+        }
+        if (defaults.appliesEjbRulesInTests()) {
+            builder.addBeanClass(EjbCalls.class);
+        }
+        if (defaults.checksRestClientsInTests()) {
+            builder.addExtension(new RestClients());
         }
         if (defaults.requiresValidationInTests()) {
             builder.addExtension(new BeanValidation());

@@ -7,10 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.eeoutbox.internal.log.Log;
@@ -49,19 +48,27 @@ final class MigrationTools {
     }
 
     private static boolean search(List<Class<?>> beans) {
-        Set<Class<?>> visited = new HashSet<>();
+        return classFilesOf(beans).values().stream().anyMatch(MigrationTools::areNamedIn);
+    }
+
+    static boolean areNamedIn(String code) {
+        return TOOL.matcher(code).find();
+    }
+
+    /** The class files of the beans, and of the application's plain classes that they use. */
+    static Map<Class<?>, String> classFilesOf(List<Class<?>> beans) {
+        Map<Class<?>, String> files = new LinkedHashMap<>();
         Deque<Class<?>> remaining = new ArrayDeque<>(beans);
         while (!remaining.isEmpty()) {
             Class<?> type = remaining.pop();
-            if (visited.add(type) && !OF_THE_OUTBOX.matcher(type.getName()).matches()) {
+            if (!files.containsKey(type)
+                    && !OF_THE_OUTBOX.matcher(type.getName()).matches()) {
                 String classFile = read(type);
-                if (TOOL.matcher(classFile).find()) {
-                    return true;
-                }
+                files.put(type, classFile);
                 remaining.addAll(helpersOf(type, classFile));
             }
         }
-        return false;
+        return files;
     }
 
     /** The classes of the same organisation, such as {@code com.example}, that a class names. A bean counts only if it is deployed. */

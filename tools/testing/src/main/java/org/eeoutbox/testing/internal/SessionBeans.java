@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.jboss.weld.proxy.WeldClientProxy;
 
 /** Runs session beans as CDI beans with the same transaction attributes. */
@@ -44,9 +45,11 @@ class SessionBeans implements Extension {
     private final Set<Class<?>> injected;
     private final EjbNames names;
     private final TestBeans testBeans;
+    private final boolean appliesEjbRules;
     private final List<Class<?>> eager = new ArrayList<>();
 
-    SessionBeans(Deployment deployment, TestBeans testBeans) {
+    SessionBeans(Deployment deployment, TestBeans testBeans, DefaultSet defaults) {
+        this.appliesEjbRules = defaults.appliesEjbRulesInTests();
         this.testBeans = testBeans;
         this.application = deployment.classes();
         this.injected = deployment.injected();
@@ -76,6 +79,10 @@ class SessionBeans implements Extension {
                             && !method.isAnnotationPresent(Transactional.class))
                     .forEach(method -> method.add(new TransactionalLiteral(
                             attribute(method.getAnnotated().getJavaMember()), exceptions(true), exceptions(false))));
+        }
+        if (appliesEjbRules) {
+            bean.filterMethods(method -> EjbCalls.appliesTo(method.getJavaMember()))
+                    .forEach(method -> method.add(new EjbCalls.Binding()));
         }
         if (type.isAnnotationPresent(Startup.class)) {
             eager.add(type);
@@ -136,7 +143,15 @@ class SessionBeans implements Extension {
         return Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers());
     }
 
-    private static boolean isContainerManaged(Class<?> type) {
+    /** Whether the method runs in its caller's transaction, if there is one. */
+    static boolean joinsTransaction(Class<?> type, Method method) {
+        return switch (attribute(method)) {
+            case REQUIRED, MANDATORY, SUPPORTS -> isContainerManaged(type);
+            case REQUIRES_NEW, NOT_SUPPORTED, NEVER -> false;
+        };
+    }
+
+    static boolean isContainerManaged(Class<?> type) {
         TransactionManagement management = type.getAnnotation(TransactionManagement.class);
         return management == null || management.value() == TransactionManagementType.CONTAINER;
     }

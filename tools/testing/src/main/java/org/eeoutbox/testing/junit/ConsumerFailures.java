@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.eeoutbox.internal.log.Causes;
 
 /** Compares the consumers' failures with those that the test expects. Used by one thread at a time. */
 final class ConsumerFailures {
@@ -22,7 +21,7 @@ final class ConsumerFailures {
     /** Marks the expectations that a failure meets, and returns whether there are any. */
     boolean meetExpectations(Throwable failure) {
         List<Class<? extends Throwable>> met = expected.stream()
-                .filter(type -> Causes.of(failure).anyMatch(type::isInstance))
+                .filter(type -> RootCause.chain(failure).anyMatch(type::isInstance))
                 .toList();
         met.forEach(unmet::remove);
         return !met.isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.annotation.Resource;
 import jakarta.ejb.EJB;
+import jakarta.ejb.EJBException;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
@@ -60,6 +61,7 @@ class LibrariesTest {
 
         assertThatThrownBy(outbox::relay)
                 .hasMessageStartingWith("The consumer 'billing'")
+                .hasMessageContaining("Violated: Invoice.item: ")
                 .hasStackTraceContaining("ConstraintViolationException");
     }
 
@@ -78,7 +80,9 @@ class LibrariesTest {
     @Test
     void parametersAreValidated() {
         assertThatThrownBy(() -> statistics.sold(" ")).isInstanceOf(ConstraintViolationException.class);
-        assertThatThrownBy(() -> customers.greet(" ")).isInstanceOf(ConstraintViolationException.class);
+        assertThatThrownBy(() -> customers.greet(" "))
+                .isInstanceOf(EJBException.class)
+                .hasCauseInstanceOf(ConstraintViolationException.class);
     }
 
     @RepeatedTest(2)

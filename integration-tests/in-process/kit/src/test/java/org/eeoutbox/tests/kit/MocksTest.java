@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.testing.junit.OutboxTest;
@@ -192,6 +193,7 @@ class MocksTest {
         }
     }
 
+    @RegisterRestClient
     public interface Carrier {
         void ship(String item);
     }

@@ -40,6 +40,21 @@ class PostgresIT extends OwnDatabaseContract {
         }
 
         @Test
+        void aRefusedCommitEndsWithTheDatabasesError() throws SQLException {
+            try (Connection connection = source.getConnection()) {
+                Sql.verbatim(connection)
+                        .execute(
+                                "ALTER TABLE invoice ADD CONSTRAINT on_sale FOREIGN KEY (item) REFERENCES sales DEFERRABLE INITIALLY DEFERRED");
+                Sql.verbatim(connection)
+                        .execute(
+                                "ALTER TABLE sales ADD CONSTRAINT billed FOREIGN KEY (item) REFERENCES invoice DEFERRABLE INITIALLY DEFERRED NOT VALID");
+            }
+            orders.place("gin");
+
+            assertThatThrownBy(outbox::relay).hasMessageFindingMatch("Root cause: .*violates foreign key");
+        }
+
+        @Test
         void aCaughtDuplicateKeyFailsTheTest() {
             orders.place("jam");
 
