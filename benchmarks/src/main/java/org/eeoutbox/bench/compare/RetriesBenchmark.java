@@ -60,7 +60,8 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
             throws Exception {
         Run.say("Starting " + name);
         String settings =
-                "outbox.defaults=" + Setting.DEFAULTS.max() + "\n" + IsolationBenchmark.kafkaChannel(broker, name);
+                "outbox.defaults=" + Setting.DEFAULTS.max() + "\n" + IsolationBenchmark.kafkaChannel(broker, name)
+                        + "mp.messaging.incoming.kafka-loopback.group.id=" + name;
         IsolationApplication application = new IsolationApplication(postgres, name, checkout, settings);
         PaymentService service = new PaymentService();
         opened.push(service);

@@ -77,7 +77,11 @@ final class StagesBenchmark implements Callable<Integer> {
     private static Sender start(Lab lab, String name, Path original) throws IOException, SQLException {
         War war = War.copy(
                         original, Files.createDirectories(lab.site().directory().resolve(name + "-war")))
-                .withResource("META-INF/services/jakarta.enterprise.inject.spi.Extension", APP + "TimedClaims");
+                .withResource("META-INF/services/jakarta.enterprise.inject.spi.Extension", APP + "TimedClaims")
+                // An archive with an extension has beans only if it has this file.
+                .withFile(
+                        "WEB-INF/beans.xml",
+                        "<beans xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0' bean-discovery-mode='annotated'/>");
         PayaraOutbox server = lab.server(
                 name, war.path(), Map.of("mp.messaging.outgoing.outbox.interceptor.classes", APP + "StageTimes$Sends"));
         lab.add(server);
