@@ -62,6 +62,12 @@ public enum RelayLog implements LogMessage {
                     + " so this node may neither publish nor consume. GlassFish does that to an application whose name"
                     + " has a version, such as shop:2. Undeploy all its versions, and deploy it without a version."),
     THREADS_RUN_AGAIN(228, Level.INFO, "The server runs the outbox's threads again."),
+    /** Found in the nodes' reports. */
+    DESTINATIONS_DIFFER(
+            229,
+            Level.WARNING,
+            "This node publishes the channel '%s' to '%s', but the node %s shares its tables and publishes it to '%s'. Each event"
+                    + " reaches only one of the two. Unless you are moving the channel, stop the wrong node, and replay the events since its start."),
     NO_STARTUP(
             209,
             Level.WARNING,

@@ -8,11 +8,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.report.ReportWriter.Conflict;
+import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.StopTask;
 
 /**
@@ -22,13 +22,6 @@ import org.eeoutbox.relay.StopTask;
 final class NodeReporter {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.relay");
-
-    private static final LogMessage DESTINATIONS_DIFFER = () -> new LogMessage.Definition(
-            "org.eeoutbox.relay",
-            229,
-            Level.WARNING,
-            "This node publishes the channel '%s' to '%s', but the node %s shares its tables and publishes it to '%s'. Each event"
-                    + " reaches only one of the two. Unless you are moving the channel, stop the wrong node, and replay the events since its start.");
 
     private final Supplier<Optional<ReportWriter>> opener;
     private final Supplier<NodeReport> source;
@@ -86,7 +79,7 @@ final class NodeReporter {
     private void warn(NodeReport own, List<Conflict> found) {
         for (Conflict other : found) {
             if (!conflicts.contains(other)) {
-                DESTINATIONS_DIFFER.log(
+                RelayLog.DESTINATIONS_DIFFER.log(
                         other.channel(), own.destinations().get(other.channel()), other.node(), other.destination());
             }
         }
