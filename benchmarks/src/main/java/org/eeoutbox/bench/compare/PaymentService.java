@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** The HTTP service that the sick consumer of {@code bin/bench isolation} calls with each order's id. Thread-safe. */
@@ -38,6 +39,7 @@ final class PaymentService implements AutoCloseable {
     private record Period(Fault fault, CountDownLatch ended) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger failures = new AtomicInteger();
     private final HttpServer server;
     private volatile Period period = new Period(Fault.NONE, new CountDownLatch(1));
 
@@ -52,6 +54,11 @@ final class PaymentService implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
+    /** How many calls have failed so far. */
+    int failures() {
+        return failures.get();
+    }
+
     synchronized void set(Fault fault) {
         Period previous = period;
         period = new Period(fault, new CountDownLatch(1));
@@ -60,7 +67,9 @@ final class PaymentService implements AutoCloseable {
 
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
-            exchange.sendResponseHeaders(status(exchange.getRequestURI().getPath()), -1);
+            int status = status(exchange.getRequestURI().getPath());
+            failures.addAndGet(status == OK ? 0 : 1);
+            exchange.sendResponseHeaders(status, -1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

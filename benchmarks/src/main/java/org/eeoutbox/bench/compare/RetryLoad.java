@@ -13,7 +13,6 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
 
     private static final int EVENTS_PER_SECOND = 30;
     private static final Duration ROUND = Duration.ofSeconds(8);
-    private static final String ATTEMPTS = "SELECT COALESCE(SUM(attempts), 0) FROM outbox_waiting";
 
     /** The median lag of healthy events in milliseconds, and the failed retries a second. */
     record Round(double lag, double retries) {}
@@ -42,7 +41,7 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
 
     /** Fires healthy events for a while, and waits for their effects. */
     Round round() throws SQLException, InterruptedException {
-        int attempts = shop.count(ATTEMPTS);
+        int attempts = service.failures();
         long start = System.currentTimeMillis();
         if (new ScheduledClients(2, EVENTS_PER_SECOND, ROUND, i -> fireHealthy())
                         .join()
@@ -51,7 +50,7 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
             throw new IllegalStateException("A request has failed.");
         }
         long end = System.currentTimeMillis();
-        double retries = (shop.count(ATTEMPTS) - attempts) * 1e3 / (end - start);
+        double retries = (service.failures() - attempts) * 1e3 / (end - start);
         IsolationIncidents.await(() -> lags(start, end).stream().allMatch(OrderLog.Lag::delivered));
         long[] millis = lags(start, end).stream()
                 .mapToLong(OrderLog.Lag::millis)

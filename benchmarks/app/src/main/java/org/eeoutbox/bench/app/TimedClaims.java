@@ -1,7 +1,7 @@
 package org.eeoutbox.bench.app;
 
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessProducer;
 import java.lang.reflect.InvocationTargetException;
@@ -30,9 +30,9 @@ public class TimedClaims implements Extension {
     /** When the thread's present claim prepared each of its statements; null outside a claim. */
     private static final ThreadLocal<@Nullable List<Long>> STATEMENTS = new ThreadLocal<>();
 
-    void replaceStore(@Observes ProcessProducer<?, OutboxStore> event, BeanManager beans) {
+    void replaceStore(@Observes ProcessProducer<?, OutboxStore> event) {
         event.configureProducer().produceWith(context -> {
-            JdbcStore store = beans.createInstance().select(JdbcStore.class).get();
+            JdbcStore store = CDI.current().select(JdbcStore.class).get();
             DataSource pool = timed(DataSource.class, TimedSource.forRelay(store.relaySource()));
             return timed(OutboxStore.class, new JdbcOutboxStore(pool, store.schema(), SHARDS, true));
         });
