@@ -53,7 +53,7 @@ public final class Container implements AutoCloseable {
         TablePlan tables = TablePlan.of(server, deployment);
         Config config = settings.adaptedTo(tables);
         DefaultSet defaults = DefaultSet.of(config);
-        MigrationTargets.check(deployment, testBeans, defaults);
+        MigrationTargets.check(deployment, testBeans, tables.onServer() || defaults.confinesMigrationsInTests());
         register(config, loader);
         database = server == null ? openH2(config) : openScratchDatabase(server);
         PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database, tables);

@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import javax.sql.CommonDataSource;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.log.Log;
 
 /** Finds a bean whose migrations bypass the kit's data source, and so would change a database that the kit did not create. */
@@ -31,7 +30,7 @@ final class MigrationTargets {
 
     private MigrationTargets() {}
 
-    static void check(Deployment deployment, TestBeans testBeans, DefaultSet defaults) {
+    static void check(Deployment deployment, TestBeans testBeans, boolean refuse) {
         if (!MigrationTools.areUsedBy(deployment)) {
             return;
         }
@@ -39,18 +38,18 @@ final class MigrationTargets {
         for (Class<?> bean : deployment.beans()) {
             if (!replaced.contains(bean)) {
                 KNOWN.computeIfAbsent(bean, MigrationTargets::ownConnection)
-                        .ifPresent(call -> report(bean, call, defaults));
+                        .ifPresent(call -> report(bean, call, refuse));
             }
         }
     }
 
-    private static void report(Class<?> bean, String call, DefaultSet defaults) {
+    private static void report(Class<?> bean, String call, boolean refuse) {
         String problem = bean.getName() + " migrates through a connection of its own, which can change a real database"
                 + " instead of the test's: " + call
                 + ". Give Flyway or Liquibase a DataSource from @Resource or JNDI, and"
                 + " open other connections in another class. Or leave the bean out with @OutboxTest(exclude = "
                 + bean.getSimpleName() + ".class).";
-        if (defaults.confinesMigrationsInTests()) {
+        if (refuse) {
             throw new OutboxConfigurationException(problem);
         }
         Log.named("org.eeoutbox.testing").log(System.Logger.Level.WARNING, "OUTBOX-607 {0}", problem);

@@ -53,6 +53,14 @@ class RefusedDeploymentsTest {
     }
 
     @Test
+    void withADatabaseServerEverySetRefusesItBeforeConnecting() {
+        Map<String, String> settings =
+                Map.of("outbox.defaults", "3", "outbox.testing.database.url", "jdbc:postgresql://127.0.0.1:1/shop");
+
+        assertThatThrownBy(() -> deploy(settings, FlywayUrl.class)).hasMessageContaining("a connection of its own");
+    }
+
+    @Test
     void anOlderSetStillRunsIt() throws Exception {
         try (Connection real = DriverManager.getConnection(REAL)) {
             deploy(3, FlywayUrl.class);
@@ -83,13 +91,17 @@ class RefusedDeploymentsTest {
     }
 
     private void deploy(int defaults, Class<?>... beans) throws Exception {
+        deploy(Map.of("outbox.defaults", String.valueOf(defaults)), beans);
+    }
+
+    private void deploy(Map<String, String> settings, Class<?>... beans) throws Exception {
         System.setProperty("liquibase.analytics.enabled", "false");
         try (Container container = new Container()) {
             container.start(
                     Deployment.of(getClass())
                             .change(List.of(Shop.class), List.of())
                             .change(List.of(beans), List.of()),
-                    Map.of("outbox.defaults", String.valueOf(defaults)));
+                    settings);
         }
     }
 
