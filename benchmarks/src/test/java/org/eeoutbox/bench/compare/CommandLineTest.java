@@ -92,8 +92,9 @@ class CommandLineTest {
     @Test
     void isolationNamesItsRowsAndNeedsABuiltCheckout(@TempDir Path directory) throws Exception {
         assertThat(refusal("isolation", "--check", "--rows", "hangs,nothing"))
-                .contains(Arrays.stream(IsolationRow.values())
-                        .map(IsolationRow::option)
+                .contains(Stream.concat(
+                                Arrays.stream(IsolationRow.values()).map(IsolationRow::option),
+                                RetriesBenchmark.ROWS.keySet().stream().sorted())
                         .collect(Collectors.joining(",", " of ", ";")));
         assertThat(refusal("isolation", "--tables", "liberty")).contains("payara,wildfly", "'liberty'");
         assertThat(refusal("isolation", "--rounds", "2")).contains("no option '--rounds'");

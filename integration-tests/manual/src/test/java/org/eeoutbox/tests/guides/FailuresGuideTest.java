@@ -89,6 +89,7 @@ class FailuresGuideTest {
                     orders             degraded  0        1        1            1        0 s             Its consumer 'billing' needs attention; see that row.
                     orders   billing   degraded  0        1        1            1        0 s             1 event is quarantined after IllegalStateException. Fix the cause and retry it, or repair or discard it.
                     orders   shipping  ok        0        0        0            0        0 s             No event is late, blocked or quarantined.
+                    For billing on orders, item.ordered of order 42: outboxctl show 01a2bfbf-1cec-70cc-84bd-c53daa1808b7 --consumer billing
                     """);
             shop.assertSession("""
                     $ outboxctl find
