@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
 /** {@code bin/bench stages}: where the time from a commit to a Kafka consumer goes, and how much of it any sender would need. */
 @Command(name = "stages")
 @NullMarked
+@SuppressWarnings("EnumOrdinal") // The stages are the columns of the server's answer, in their order.
 final class StagesBenchmark implements Callable<Integer> {
 
     private static final String APP = "org.eeoutbox.bench.app.";

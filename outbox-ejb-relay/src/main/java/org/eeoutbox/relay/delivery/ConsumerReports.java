@@ -2,7 +2,6 @@ package org.eeoutbox.relay.delivery;
 
 import static java.util.Objects.requireNonNull;
 
-import org.eeoutbox.internal.report.Reception;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerChannel;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** When each numbered event of {@code bin/bench stages} began each stage, in microseconds since 1970. Thread-safe. */
 @NullMarked
+@SuppressWarnings("EnumOrdinal") // The stages are the columns of the server's answer, in their order.
 public final class StageTimes {
 
     private static final int STAGES = Stage.values().length;

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations.view;
 
-import org.eeoutbox.internal.report.Reception;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +16,7 @@ import java.util.UUID;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Copies;

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.store.report;
 
-import org.eeoutbox.internal.report.Reception;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
+import org.eeoutbox.internal.report.Reception;
 
 /** All nodes' reports at one moment, and what follows from them about each consumer. Immutable. */
 public final class NodeReports {

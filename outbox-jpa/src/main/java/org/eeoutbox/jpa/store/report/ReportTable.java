@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.store.report;
 
 import static java.util.Objects.requireNonNull;
 
-import org.eeoutbox.internal.report.Reception;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.internal.report.ReportWriter.Conflict;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
