@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -120,7 +121,7 @@ public final class ConsumerReports implements CallObserver {
                 lag.measure(status.lags(), scheduler.busiestConsumer().isPresent()),
                 stalls.flatMap(each -> each.retryAge(channel.name()))
                         .orElse(Duration.ZERO)
-                        .withNanos(0));
+                        .truncatedTo(ChronoUnit.SECONDS));
     }
 
     private static Reception reception(IncomingStatus status, BrokerLag lag) {
@@ -145,7 +146,7 @@ public final class ConsumerReports implements CallObserver {
                 .max(Comparator.comparing(SlowCall::elapsed))
                 .map(call -> new LongCall(
                         call.method(),
-                        call.elapsed().withNanos(0),
+                        call.elapsed().truncatedTo(ChronoUnit.SECONDS),
                         CallReport.isLongButExpected(call.elapsed(), slowAfter)))
                 .orElse(null);
         return new Calls(

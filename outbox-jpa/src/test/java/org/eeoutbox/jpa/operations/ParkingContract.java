@@ -300,7 +300,7 @@ abstract class ParkingContract extends ReservationContract {
     void erasingAnEventErasesItsParkedCopies() throws SQLException {
         UUID original =
                 tables.published(Event.of(ID, 1), "2020-01-01T00:00:00Z").id();
-        UUID copy = park(BILLING, ID, original.toString());
+        park(BILLING, ID, original.toString());
         assertThat(eraser.erase(original, WHY).explanation())
                 .contains(original + " for the consumer 'billing'", "nothing was erased");
 

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery.broker;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +75,7 @@ public final class BrokerLag {
                 .filter(lag -> lag.compareTo(NOTICEABLE) >= 0)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
-                .withNanos(0);
+                .truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** Prefers the record's own time, since a replayed event may be much older. */

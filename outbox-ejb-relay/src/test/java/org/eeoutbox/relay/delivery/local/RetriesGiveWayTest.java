@@ -72,7 +72,8 @@ class RetriesGiveWayTest {
                 new StoreGate(settings, System::nanoTime, tenant -> false),
                 consumers,
                 new StoreHandle("default", () -> null, () -> true, () -> true));
-        for (char kind : events.toCharArray()) {
+        for (int i = 0; i < events.length(); i++) {
+            char kind = events.charAt(i);
             UUID id = UUID.randomUUID();
             OutboxMessage message = OutboxMessage.about("order", id.toString())
                     .type("" + kind)

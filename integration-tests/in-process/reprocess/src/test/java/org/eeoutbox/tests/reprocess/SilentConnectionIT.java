@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -54,7 +55,9 @@ class SilentConnectionIT extends Deployed {
                 commit(new Placed(UUID.randomUUID().toString(), 2));
                 return status().state() == ChannelStatus.State.DEGRADED
                         && row().cause().equals("tables-fail")
-                        && id.equals(row().event());
+                        && Optional.ofNullable(row().event())
+                                .filter(event -> id.equals(event.id()))
+                                .isPresent();
             });
             assertThat(database.strings("SELECT pid FROM pg_stat_activity WHERE wait_event = 'transactionid'"
                             + " AND query LIKE '%outbox_inbox%'"))
