@@ -29,7 +29,9 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
 
     private static final int ROUNDS = 3;
     private static final String CONTROL = "p50 without retries, ms";
-    private static final String LAG = "p50 beside them, ms";
+
+    /** Healthy events a second. How many fit between two retries without help depends on the machine. */
+    private static final List<Integer> RATES = List.of(30, 100);
 
     /** Runs the checkouts side by side on Payara, and returns the number of rows in which {@link #CURRENT} misses its limit. */
     int run(Map<String, Path> checkouts, List<String> rows) throws Exception {
@@ -46,7 +48,11 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
                 Table table = measure(row, loads);
                 System.out.println(table.markdown());
                 double limit = table.median(CURRENT, CONTROL).orElseThrow() + 2 * PaymentService.SOON_MILLIS;
-                missed += table.median(CURRENT, LAG).orElseThrow() > limit ? 1 : 0;
+                missed += RATES.stream()
+                                .anyMatch(rate ->
+                                        table.median(CURRENT, lagAt(rate)).orElseThrow() > limit)
+                        ? 1
+                        : 0;
             }
             return missed;
         } finally {
@@ -81,15 +87,21 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
             String version = each.getKey();
             RetryLoad load = each.getValue();
             Run.say("Measuring " + row + " of " + version);
-            table.add(version, CONTROL, load.round().lag());
+            table.add(version, CONTROL, load.round(RATES.get(0)).lag());
             load.park(parked);
             for (int i = 0; i < ROUNDS; i++) {
-                RetryLoad.Round round = load.round();
-                table.add(version, LAG, round.lag());
-                table.add(version, "retries/s", round.retries());
+                for (int rate : RATES) {
+                    RetryLoad.Round round = load.round(rate);
+                    table.add(version, lagAt(rate), round.lag());
+                    table.add(version, "retries/s at " + rate + "/s", round.retries());
+                }
             }
             table.add(version, "drain after the fix, s", load.fix());
         }
         return table;
+    }
+
+    private static String lagAt(int rate) {
+        return "p50 at " + rate + "/s, ms";
     }
 }

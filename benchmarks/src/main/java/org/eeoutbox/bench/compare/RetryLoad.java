@@ -11,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record RetryLoad(IsolationIncidents shop, Database database, PaymentService service, String channel) {
 
-    private static final int EVENTS_PER_SECOND = 30;
     private static final Duration ROUND = Duration.ofSeconds(8);
 
     /** The median lag of healthy events in milliseconds, and the failed retries a second. */
@@ -40,13 +39,10 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
     }
 
     /** Fires healthy events for a while, and waits for their effects. */
-    Round round() throws SQLException, InterruptedException {
+    Round round(int perSecond) throws SQLException, InterruptedException {
         int attempts = service.failures();
         long start = System.currentTimeMillis();
-        if (new ScheduledClients(2, EVENTS_PER_SECOND, ROUND, i -> fireHealthy())
-                        .join()
-                        .failed()
-                > 0) {
+        if (new ScheduledClients(2, perSecond, ROUND, i -> fireHealthy()).join().failed() > 0) {
             throw new IllegalStateException("A request has failed.");
         }
         long end = System.currentTimeMillis();
