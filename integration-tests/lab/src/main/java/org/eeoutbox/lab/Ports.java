@@ -1,10 +1,13 @@
 package org.eeoutbox.lab;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** TCP ports of the loopback interface. */
@@ -15,12 +18,13 @@ public final class Ports {
 
     private static final int LOWEST = 15_000;
 
-    private static final Set<Integer> CHOSEN = ConcurrentHashMap.newKeySet();
+    /** Modules are tested in parallel. Each JVM locks one byte of this file for each of its ports, until it ends. */
+    private static final AsynchronousFileChannel RESERVATIONS = openReservations();
 
     private Ports() {}
 
     /**
-     * A port that is free now, and that nobody else in this process was given.
+     * A port that is free now, and that no running JVM of this user was given.
      *
      * @param wanted a port, or 0 for any
      * @return {@code wanted} itself unless it is 0
@@ -29,11 +33,31 @@ public final class Ports {
         int port = wanted;
         while (port == 0) {
             int candidate = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-            if (CHOSEN.add(candidate) && isFree(candidate)) {
+            if (reserve(candidate) && isFree(candidate)) {
                 port = candidate;
             }
         }
         return port;
+    }
+
+    /** Unlike a FileChannel, this one is not closed by an interrupt. */
+    private static AsynchronousFileChannel openReservations() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "outbox-ports-" + System.getProperty("user.name"));
+        try {
+            return AsynchronousFileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot reserve ports in " + file, e);
+        }
+    }
+
+    static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.tryLock(port, 1, false) != null;
+        } catch (OverlappingFileLockException takenInThisJvm) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot reserve port " + port, e);
+        }
     }
 
     private static boolean isFree(int port) {

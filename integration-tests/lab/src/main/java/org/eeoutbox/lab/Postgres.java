@@ -296,13 +296,27 @@ public final class Postgres implements DatabaseServer {
          * @throws UncheckedIOException if it does not start
          */
         public Postgres start() {
+            try {
+                return startOnce();
+            } catch (UncheckedIOException e) {
+                if (port != 0 || dataDirectory != null) {
+                    throw e;
+                }
+                // Another program can take the port while the cluster is initialized.
+                System.getLogger(Postgres.class.getName())
+                        .log(System.Logger.Level.WARNING, "Trying another port and directory", e);
+                return startOnce();
+            }
+        }
+
+        private Postgres startOnce() {
             Path directory = Directories.open(dataDirectory, "postgres");
             try {
                 // The postmaster detaches itself from this process.
                 Process watchdog = Watchdog.start(directory.resolve("postmaster.pid"), "INT");
                 return new Postgres(embedded(directory).start(), watchdog, directory, dataDirectory == null);
             } catch (IOException e) {
-                throw new UncheckedIOException("Cannot start PostgreSQL in " + directory, e);
+                throw new UncheckedIOException("Cannot start PostgreSQL in " + directory + ": " + e.getMessage(), e);
             }
         }
 

@@ -298,7 +298,7 @@ abstract class CatchUpContract extends Releases {
         assertThat(database.strings("SELECT format FROM outbox_waiting")).containsOnly(format);
 
         failOnce("a1");
-        deployLedger();
+        deploy(shop(Ledger.class));
         assertThat(ledger()).containsExactly("a1", "a2", "a3");
     }
 

@@ -132,7 +132,7 @@ abstract class Releases {
             return node.receive(new Envelope(EventMetadata.of(attributes, Map.of()), payload));
         }
 
-        /** Lets the node's periodic checks run. */
+        /** Lets the node's periodic checks run, by skipping a minute. A call that fails meanwhile is retried a minute late. */
         void check() {
             node.advance(Duration.ofSeconds(61));
             node.awaitHeartbeats(2);
