@@ -19,12 +19,13 @@ final class Growth {
         this.large = large;
     }
 
-    void measure(Contender contender, Drain drain, int rounds) throws Exception {
-        measure(contender, drain, standard);
-        for (int round = 0; round < rounds; round++) {
-            measure(contender, drain, large);
+    /** Measures one of a contender's rounds. */
+    void measure(Contender contender, Drain drain) throws Exception {
+        if (rate(contender.name(), standard).isEmpty()) {
             measure(contender, drain, standard);
         }
+        measure(contender, drain, large);
+        measure(contender, drain, standard);
     }
 
     private void measure(Contender contender, Drain drain, Work work) throws Exception {

@@ -54,6 +54,7 @@ final class KafkaFeed implements Feed {
         return Map.ofEntries(
                 Map.entry(prefix + "connector", "smallrye-kafka"),
                 Map.entry(prefix + "bootstrap.servers", broker.bootstrapServers()),
+                Map.entry(prefix + "group.id", name),
                 // Kafka's default, which is faster than the one that the outbox gives this connector.
                 Map.entry(prefix + "max.poll.records", "500"),
                 Map.entry(prefix + "isolation.level", "read_committed"),

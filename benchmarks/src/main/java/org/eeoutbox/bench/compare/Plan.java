@@ -66,7 +66,7 @@ record Plan(
                 rounds,
                 200_000,
                 100_000,
-                new Large(2_000_000, 1, Set.of("outbox", "outbox-throughput", "hand-delete", "debezium")),
+                new Large(2_000_000, rounds, Set.of("outbox", "outbox-throughput", "hand-delete", "debezium")),
                 5,
                 60,
                 60,

@@ -3,7 +3,10 @@ package org.eeoutbox.bench.compare;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -177,12 +180,14 @@ final class Run {
         Table table = report.table("growth", "Draining by backlog size", "contender, events");
         Plan.Large large = plan.large();
         Growth growth = new Growth(table, new Work(plan.backlog(), AGGREGATES), new Work(large.events(), AGGREGATES));
-        for (Map.Entry<Contender, Topic> entry : lab.contenders().entrySet()) {
-            Contender contender = entry.getKey();
-            if (large.contenders().contains(contender.name())) {
-                Drain alone = new Drain(Map.of(contender, entry.getValue()), lab.broker(), failures);
-                failures.alone(contender.name(), () -> growth.measure(contender, alone, large.rounds()));
+        List<Contender> order = new ArrayList<>(lab.contenders().keySet());
+        order.removeIf(contender -> !large.contenders().contains(contender.name()));
+        for (int round = 0; round < large.rounds(); round++) {
+            for (Contender contender : order) {
+                Drain alone = new Drain(Map.of(contender, lab.contenders().get(contender)), lab.broker(), failures);
+                failures.alone(contender.name(), () -> growth.measure(contender, alone));
             }
+            Collections.reverse(order);
         }
         report.headline("drain_growth", growth.kept(OUTBOX));
         report.headline("drain_growth_vs_hand", growth.kept(OUTBOX) / growth.kept("hand-delete"));

@@ -11,7 +11,7 @@ import static org.eeoutbox.bench.compare.Variant.LOCAL;
 import static org.eeoutbox.bench.compare.Variant.MODULITH;
 import static org.eeoutbox.bench.compare.Variant.NAMASTACK;
 import static org.eeoutbox.bench.compare.Variant.NAMASTACK_WITH_INBOX;
-import static org.eeoutbox.bench.compare.Variant.QUARANTINING;
+import static org.eeoutbox.bench.compare.Variant.RETRYING;
 import static org.eeoutbox.bench.compare.Variant.WITHOUT_INBOX;
 
 import java.math.BigDecimal;
@@ -62,7 +62,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
                     NAMASTACK_WITH_INBOX),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
-            new Target("`on-failure=park` / default", QUARANTINING, LOCAL, 0.95, List.of("quarantine")),
+            new Target("`on-failure=park` / `retry`", LOCAL, RETRYING, 0.95, List.of("quarantine")),
             new Target("`batch-size=50` / 1, with 1% failing", FAILING_BATCHED, FAILING, 1, List.of("failures")),
             new Target("p50 from commit to effect, `batch-size=50` / 1", BATCHED, LOCAL, 1.1, List.of(LATENCY)));
 

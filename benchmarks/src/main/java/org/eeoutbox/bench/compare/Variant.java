@@ -19,7 +19,7 @@ enum Variant {
     NAMASTACK_WITH_INBOX("namastack-outbox with an inbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
     BASELINE("the baseline, local", "outbox"),
-    QUARANTINING("local, `on-failure=park`", "quarantining"),
+    RETRYING("local, `on-failure=retry`", "quarantining"),
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
@@ -82,12 +82,12 @@ enum Variant {
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {
             configuration.put(prefix + "batch-size", "50");
         }
-        if (this == QUARANTINING) {
-            configuration.put(prefix + "on-failure", "quarantine");
+        if (this == RETRYING || hasFailures()) {
+            configuration.put(prefix + "on-failure", "retry");
         }
         if (hasFailures()) {
             // Otherwise the rate would measure the back-off, or the time until an operator acts.
-            configuration.put("outbox.attempts.max", "1");
+            configuration.put(prefix + "attempts.max", "1");
             configuration.put("outbox.channel." + channel + ".on-quarantine", "skip");
         }
         return configuration;

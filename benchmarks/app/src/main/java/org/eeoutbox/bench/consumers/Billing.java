@@ -40,7 +40,7 @@ public class Billing {
         bill(event);
     }
 
-    /** Local delivery that would park a failing event. */
+    /** Local delivery that would retry and quarantine a failing event without parking it. */
     @Incoming("quarantining")
     @Idempotent("quarantining")
     public void quarantining(@ConsumedEvent(type = TYPE) OrderPlaced event) {
