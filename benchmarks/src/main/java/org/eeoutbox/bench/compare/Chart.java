@@ -25,11 +25,15 @@ final class Chart {
     private static final List<Panel> PANELS = List.of(
             new Panel(
                     "Sustained drain of " + LARGE.size() + " events",
-                    "events/s, higher is better",
+                    RATE,
                     "growth",
                     Drain.RATE,
                     contender -> Growth.row(contender, LARGE)),
-            new Panel("Short drain that fits in the buffers", RATE, "drain", Drain.RATE),
+            new Panel(
+                    "Short drain that fits in the buffers",
+                    "median events/s on another machine; compare only these bars",
+                    "drain",
+                    Drain.RATE),
             new Panel("Latency at 200 events/s", "p50 in ms, lower is better", "latency200", Latency.MEDIAN),
             new Panel("Latency at 1,000 events/s", "p50 in ms, lower is better", "latency1000", Latency.MEDIAN));
 

@@ -16,12 +16,19 @@ final class Page {
 
     private Page() {}
 
-    /** Takes the record and the page. */
+    /** Takes the record of a full run and the page. */
     public static void main(String[] arguments) throws IOException {
         Path page = Path.of(arguments[1]);
-        Report report = Report.read(Path.of(arguments[0]));
+        Report report = figures(Path.of(arguments[0]));
         Files.writeString(page, render(Files.readString(page), report));
         Files.writeString(page.resolveSibling("results.svg"), Chart.svg(report));
+    }
+
+    /** The headlines are measured more often than the full comparison, so their record's tables replace its own. */
+    static Report figures(Path fullRun) throws IOException {
+        Report report = Report.read(fullRun);
+        report.takeTablesOf(Report.read(fullRun.resolveSibling("recorded-headlines.json")));
+        return report;
     }
 
     static String render(String page, Report report) {

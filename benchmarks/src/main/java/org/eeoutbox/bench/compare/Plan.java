@@ -59,7 +59,7 @@ record Plan(
      */
     record Stress(int steps, int stepSeconds, int seconds, int after) {}
 
-    /** Takes about two hours on two cores. */
+    /** Takes two to three hours on two cores. */
     static Plan full(int rounds) {
         return new Plan(
                 4,

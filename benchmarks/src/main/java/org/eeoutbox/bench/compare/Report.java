@@ -88,6 +88,10 @@ final class Report {
         return tables.get(name);
     }
 
+    void takeTablesOf(Report other) {
+        tables.putAll(other.tables);
+    }
+
     private static void requireHeadline(String key) {
         if (!HEADLINE.contains(key)) {
             throw new IllegalArgumentException("No such headline: " + key);

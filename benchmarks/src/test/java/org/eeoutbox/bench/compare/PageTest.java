@@ -13,14 +13,14 @@ class PageTest {
     void thePageIsWhatTheRecordSays() throws Exception {
         String page = Files.readString(Path.of("results.md"));
 
-        assertThat(Page.render(page, Report.read(Path.of("recorded.json"))))
+        assertThat(Page.render(page, Page.figures(Path.of("recorded.json"))))
                 .as("benchmarks/results.md; 'bin/bench page' renders it")
                 .isEqualTo(page);
     }
 
     @Test
     void theChartMatchesTheRecord() throws Exception {
-        assertThat(Chart.svg(Report.read(Path.of("recorded.json"))))
+        assertThat(Chart.svg(Page.figures(Path.of("recorded.json"))))
                 .as("benchmarks/results.svg; 'bin/bench page' renders it")
                 .isEqualTo(Files.readString(Path.of("results.svg")));
     }
