@@ -1,11 +1,7 @@
 package org.eeoutbox.quarkus.internal;
 
 import jakarta.inject.Singleton;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.function.Predicate;
-import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.testing.ExpectedFailures;
 import org.eeoutbox.testing.server.internal.DeliveryWatch;
 import org.eeoutbox.testing.server.internal.DeliveryWatches;
 
@@ -14,8 +10,7 @@ import org.eeoutbox.testing.server.internal.DeliveryWatches;
 public final class CurrentTest {
 
     private final DeliveryWatches watches;
-    private final Set<Class<? extends Throwable>> expected = new HashSet<>();
-    private final Set<Class<? extends Throwable>> unmet = new LinkedHashSet<>();
+    private ExpectedFailures expected = new ExpectedFailures();
     private DeliveryWatch watch;
 
     CurrentTest(DeliveryWatches watches) {
@@ -26,8 +21,7 @@ public final class CurrentTest {
     synchronized void begin() {
         watch.close();
         watch = watches.open();
-        expected.clear();
-        unmet.clear();
+        expected = new ExpectedFailures();
     }
 
     /** Follows the events that have been committed since the test began. */
@@ -36,8 +30,7 @@ public final class CurrentTest {
     }
 
     public synchronized void expect(Class<? extends Throwable> type) {
-        expected.add(type);
-        unmet.add(type);
+        expected.expect(type);
     }
 
     public synchronized boolean expectsFailures() {
@@ -46,18 +39,10 @@ public final class CurrentTest {
 
     /** Returns whether the test expects a failure, and counts the matching expectations as met. */
     public synchronized boolean accept(Throwable failure) {
-        Predicate<Class<? extends Throwable>> matches =
-                type -> Causes.of(failure).anyMatch(type::isInstance);
-        unmet.removeIf(matches);
-        return expected.stream().anyMatch(matches);
+        return expected.meet(failure);
     }
 
     synchronized void requireExpectedFailures() {
-        if (!unmet.isEmpty()) {
-            throw new AssertionError(
-                    "The test expects a consumer to fail with "
-                            + unmet.iterator().next().getName()
-                            + ", but none did. Check that it calls relay() or receive() afterwards, or remove the expectation.");
-        }
+        expected.assertAllMet();
     }
 }

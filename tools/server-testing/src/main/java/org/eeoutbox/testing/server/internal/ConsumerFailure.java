@@ -2,7 +2,7 @@ package org.eeoutbox.testing.server.internal;
 
 import java.util.List;
 import java.util.function.Function;
-import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.testing.ExpectedFailures;
 
 /** A consumer's failure on an event of a type. The cause is the consumer's own exception, also for an encrypted event. */
 public record ConsumerFailure(String channel, String consumer, String type, Throwable cause) {
@@ -25,7 +25,9 @@ public record ConsumerFailure(String channel, String consumer, String type, Thro
 
     /** Includes the root cause, since a server wraps exceptions in classes that the test's client may be unable to load. */
     private String describe() {
-        String root = Causes.of(cause).reduce(cause, (outer, inner) -> inner).toString();
+        String root = ExpectedFailures.chain(cause)
+                .reduce(cause, (outer, inner) -> inner)
+                .toString();
         return (consumer.isEmpty() ? "A consumer" : "The consumer '" + consumer + "'") + " of channel '" + channel
                 + "' failed on an event of type '" + type + "': " + cause
                 + (cause.toString().contains(root) ? "" : "\nRoot cause: " + root);
