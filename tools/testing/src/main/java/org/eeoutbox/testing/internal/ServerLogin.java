@@ -17,6 +17,9 @@ import org.eeoutbox.internal.config.Setting;
 
 /** The URL and credentials of a database server. Messages show only its address, since a URL's parameters may hold a password. */
 public final class ServerLogin {
+    /** MySQL 8.4 gives this error for some unknown users (its bug 114876). */
+    private static final int PLUGIN_NOT_LOADED = 1524;
+
     private static final Pattern URL = Pattern.compile(
             "(?<server>jdbc:(?<product>postgresql|mysql|mariadb):(?:\\w+:)?//[\\w.:,\\[\\]-]*)(?:/[^?@;]*)?(?<parameters>\\?.*|)");
     private static final Pattern CURRENT_SCHEMA = Pattern.compile("[?&]currentSchema=([^&]+)");
@@ -121,7 +124,7 @@ public final class ServerLogin {
     private static String fixFor(SQLException failure) {
         String state = Objects.toString(failure.getSQLState(), "");
         // PostgreSQL's driver reports a missing password as 08004.
-        if (state.startsWith("28") || state.equals("08004")) {
+        if (state.startsWith("28") || state.equals("08004") || failure.getErrorCode() == PLUGIN_NOT_LOADED) {
             return "Correct the user and password";
         }
         if (state.startsWith("3D") || state.startsWith("42")) {

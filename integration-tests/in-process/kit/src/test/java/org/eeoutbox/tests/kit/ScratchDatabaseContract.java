@@ -120,8 +120,12 @@ abstract class ScratchDatabaseContract {
 
     @Test
     void aFailedConnectionGivesTheFixAndNoPassword() throws IOException {
-        assertThatThrownBy(() -> placeAnOrder(Map.of(USER, "nobody")))
-                .hasMessageContaining("Correct the user and password");
+        // MySQL chooses one of three login methods at random for each unknown user, and their errors differ.
+        for (int i = 0; i < 20; i++) {
+            String unknown = "nobody" + i;
+            assertThatThrownBy(() -> placeAnOrder(Map.of(USER, unknown)))
+                    .hasMessageContaining("Correct the user and password");
+        }
         assertThatThrownBy(() -> placeAnOrder(Map.of(URL, server.jdbcUrl() + "_missing")))
                 .hasMessageContaining("Name an existing database");
         assertThatThrownBy(() -> placeAnOrder(Map.of(URL, server.jdbcUrl().replace("//", "//ann:s3cret@"))))
