@@ -27,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,7 @@ class ConsumerRunbookIT extends Releases {
         commands.clear();
         commands.addAll(commandsByHeading("runbook.md").getOrDefault(test.getDisplayName(), List.of()));
         database.execute("GRANT outbox_eraser, pg_read_all_stats TO oncall");
-        settings.put("outbox.defaults", "3");
+        settings.put("outbox.defaults", "4");
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         Shop.billing = event -> {
             switch (event.quantity()) {
@@ -81,6 +82,7 @@ class ConsumerRunbookIT extends Releases {
     }
 
     @Test
+    @Tag("smoke")
     void everySectionWithCommandsHasATest() throws IOException {
         Map<String, List<String>> sections = commandsByHeading("runbook.md");
         // ConsumerRestoreIT runs these commands, which need a broker and a server.
@@ -258,6 +260,42 @@ class ConsumerRunbookIT extends Releases {
         fixBilling();
         run("release");
         assertThat(effects("billing")).containsExactly("billing 429");
+    }
+
+    @Test
+    @DisplayName("No node runs a consumer")
+    void aStoppedServiceIsStartedAgain() {
+        BrokerIncidents service = new BrokerIncidents(this);
+        service.stopTheService();
+
+        assertThat(run("status")).containsPattern("billing +unserved");
+        assertThat(run("nodes")).contains("stopped").doesNotContain("running");
+        service.start();
+        assertThat(run("nodes")).containsSubsequence("running", "runs billing on orders");
+    }
+
+    @Test
+    @DisplayName("Nodes publish to different destinations")
+    void theCopiedReplaySendsWhatTheWrongNodeTook() throws IOException, InterruptedException {
+        BrokerIncidents nodes = new BrokerIncidents(this);
+        nodes.joinWithoutAConnector();
+
+        assertThat(run("nodes")).contains("publishes orders to kafka:orders", "publishes orders to local");
+        String replay = run("status").replaceAll("(?s).*(outboxctl replay [^\n]+).*", "$1");
+        nodes.stopTheWrongNode(replay.replace("--dry-run", "--yes"));
+        assertThat(run("nodes")).containsOnlyOnce("publishes").contains("kafka:orders");
+    }
+
+    @Test
+    @DisplayName("A consumer receives nothing")
+    void aRestartResumesAChannelThatHasStopped() {
+        BrokerIncidents service = new BrokerIncidents(this);
+        service.endTheStream();
+        String status = next("outboxctl status");
+
+        eventually(() -> operator.run(status, 0).contains("does not receive"));
+        service.restart();
+        eventually(() -> !operator.run(status, 0).contains("does not receive"));
     }
 
     @Test
