@@ -1,10 +1,14 @@
 package org.eeoutbox.tests.consumer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 
 /** Local delivery without Kafka's jars, where the relay and the consumer share a pool of one connection. */
 @NullMarked
@@ -14,7 +18,27 @@ class MinimalConsumerIT extends ParcelContract {
     @Deployment
     static WebArchive war() {
         return Wars.parcels(Server.current().singleConnection())
+                .classes(Freight.class)
+                .config("outbox.consumer.pallets.batch-size", "10")
                 .libraries("(?!.*kafka).*")
                 .build();
+    }
+
+    @Test
+    void aFailedEventIsParkedAndRetriedBesideASecondConsumer() {
+        publish(new Freight.Loaded(id, 1), new Freight.Loaded(id, 2));
+
+        calls.expect(id, "customs 1", "customs 1", "customs 2");
+        calls.expect("scales " + id, "weighed 1", "weighed 2");
+    }
+
+    @Test
+    void aBacklogIsDeliveredInBatches() {
+        publish(IntStream.range(0, 30)
+                .mapToObj(number -> new Freight.Stacked(id, number))
+                .toArray());
+
+        calls.expect(id, IntStream.range(0, 30).mapToObj(Integer::toString).toArray(String[]::new));
+        assertThat(calls.of("transactions " + id)).hasSizeLessThan(30);
     }
 }
