@@ -160,6 +160,9 @@ public interface ConsumerSupport {
      */
     default void extendTransactions(Duration timeout) {}
 
+    /** Returns to their pools the connections that this thread has closed outside a transaction, if the server still holds them. */
+    default void releaseConnections() {}
+
     /**
      * Runs a call in the thread's transaction, or in a new one.
      *

@@ -166,6 +166,7 @@ record ConsumerBean(
             Attempt attempt,
             TenantScope tenant) {
         try {
+            application.support().releaseConnections();
             tenant.call(() -> application.requests().within(() -> {
                 Object payload = payload(application, choice, event);
                 CurrentDelivery delivery =

@@ -97,7 +97,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public void skip(EventMetadata event, String channel, String consumer) {
         EventAttributes.read(event)
-                .ifPresent(received -> inbox.skip(received, event, consumer, inbox.scope(consumer, channel)));
+                .ifPresent(received ->
+                        inboxAfterRelease().skip(received, event, consumer, inbox.scope(consumer, channel)));
     }
 
     @Override
@@ -114,14 +115,16 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public boolean hasProcessed(EventMetadata event, String channel, String consumer) {
         return identify(event)
-                .filter(received -> inbox.hasProcessed(received, event, consumer, inbox.scope(consumer, channel)))
+                .filter(received ->
+                        inboxAfterRelease().hasProcessed(received, event, consumer, inbox.scope(consumer, channel)))
                 .isPresent();
     }
 
     @Override
     public OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
         return identify(event)
-                .map(received -> inbox.lastSequence(received, event, consumer, inbox.scope(consumer, channel)))
+                .map(received ->
+                        inboxAfterRelease().lastSequence(received, event, consumer, inbox.scope(consumer, channel)))
                 .orElse(OptionalLong.empty());
     }
 
@@ -141,7 +144,8 @@ public class InboxConsumerSupport implements ConsumerSupport {
             String consumer,
             BiConsumer<ScopedInbox, ReceivedEvent.Position> what) {
         identify(event)
-                .ifPresent(received -> inbox.note(received, event, consumer, inbox.scope(consumer, channel), what));
+                .ifPresent(received ->
+                        inboxAfterRelease().note(received, event, consumer, inbox.scope(consumer, channel), what));
     }
 
     /** Reads the identity under which the inbox stores an event. Empty if the event's id is missing or invalid. */
@@ -164,6 +168,17 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public void releaseConnections() {
+        transaction.releaseConnections();
+    }
+
+    /** The inbox, for an operation that begins a transaction. */
+    private TransactionalInbox inboxAfterRelease() {
+        releaseConnections();
+        return inbox;
+    }
+
+    @Override
     public void extendTransactions(Duration timeout) {
         transaction.extend(timeout);
     }
@@ -175,6 +190,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public boolean share(Predicate<SharedTransaction> batch) {
+        releaseConnections();
         return batches.run(batch);
     }
 
@@ -205,6 +221,6 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public boolean canTenantConnect() {
-        return inbox.canConnect();
+        return inboxAfterRelease().canConnect();
     }
 }

@@ -26,6 +26,8 @@ public class ThreadTransaction {
     /** Added to the transaction timeout so that the call's own timeout, whose error is clearer, expires first. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
+    private final boolean keepsClosedConnections = System.getProperty("wlp.install.dir") != null;
+
     @Inject
     @SuppressWarnings("NullAway.Init")
     private HostModule host;
@@ -87,6 +89,24 @@ public class ThreadTransaction {
     /** Runs a call in the thread's transaction, or in a new one. */
     public @Nullable Object require(Callable<@Nullable Object> call) throws Exception {
         return own.call(() -> Optional.ofNullable(call.call())).orElse(null);
+    }
+
+    /**
+     * Releases the connections that the thread has closed outside a transaction, as after the query for parked events. Open Liberty
+     * holds them until the thread's local transaction containment ends. A container-managed transaction only suspends that, and
+     * so would need a second connection. A {@code UserTransaction} ends it, even an empty one.
+     */
+    public void releaseConnections() {
+        if (!keepsClosedConnections || exists()) {
+            return;
+        }
+        try {
+            UserTransaction user = demarcation();
+            user.begin();
+            user.commit();
+        } catch (Exception e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot release the connections of a consumer's thread.", e);
+        }
     }
 
     /** Lets the thread's next transactions outlast a call's timeout, until {@link #reset}. */

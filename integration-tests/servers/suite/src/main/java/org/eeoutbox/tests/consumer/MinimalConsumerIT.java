@@ -8,11 +8,13 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Local delivery without Kafka's jars, where the relay and the consumer share a pool of one connection. */
 @NullMarked
 @ArquillianTest
+@Tag("smoke-liberty")
 class MinimalConsumerIT extends ParcelContract {
 
     @Deployment
