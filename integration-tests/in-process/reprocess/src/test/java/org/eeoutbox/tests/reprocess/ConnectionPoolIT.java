@@ -43,7 +43,9 @@ class ConnectionPoolIT extends LockedTableCase {
         }));
 
         hang(2, "retry");
-        passTimeUntil(() -> hangingCalls() >= 20);
+        passTime();
+        // Logins take real time, so the pauses between the counts must too. Skipping them would make a login last half a minute.
+        Deployed.eventually(() -> hangingCalls() >= 20);
 
         assertThat(warnings).hasValue(0);
         unlockAndAssertEachEffectOnce();
