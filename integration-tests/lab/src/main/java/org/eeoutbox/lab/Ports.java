@@ -42,9 +42,11 @@ public final class Ports {
 
     /** Unlike a FileChannel, this one is not closed by an interrupt. */
     private static AsynchronousFileChannel openReservations() {
-        Path file = Path.of(System.getProperty("java.io.tmpdir"), "outbox-ports-" + System.getProperty("user.name"));
+        // Some modules have a temporary directory of their own.
+        Path file = MySql.cache().resolve("ee-outbox/ports");
         try {
-            return AsynchronousFileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            return AsynchronousFileChannel.open(
+                    Directories.createParent(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot reserve ports in " + file, e);
         }

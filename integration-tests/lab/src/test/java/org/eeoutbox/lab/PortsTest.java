@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PortsTest {
     @Test
-    void aChosenPortIsReservedBeforeAServerListensOnIt() throws Exception {
+    void aChosenPortIsReservedBeforeAServerListensOnIt(@TempDir Path otherTemp) throws Exception {
         int port = Ports.choose(0);
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+                        "-Djava.io.tmpdir=" + otherTemp,
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherJvm.class.getName(),
