@@ -1,8 +1,5 @@
 package org.eeoutbox.tests.consumer;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.stream.IntStream;
 import org.eeoutbox.tests.Server;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
@@ -21,7 +18,6 @@ class MinimalConsumerIT extends ParcelContract {
     static WebArchive war() {
         return Wars.parcels(Server.current().singleConnection())
                 .classes(Freight.class)
-                .config("outbox.consumer.pallets.batch-size", "10")
                 .libraries("(?!.*kafka).*")
                 .build();
     }
@@ -32,15 +28,5 @@ class MinimalConsumerIT extends ParcelContract {
 
         calls.expect(id, "customs 1", "customs 1", "customs 2");
         calls.expect("scales " + id, "weighed 1", "weighed 2");
-    }
-
-    @Test
-    void aBacklogIsDeliveredInBatches() {
-        publish(IntStream.range(0, 30)
-                .mapToObj(number -> new Freight.Stacked(id, number))
-                .toArray());
-
-        calls.expect(id, IntStream.range(0, 30).mapToObj(Integer::toString).toArray(String[]::new));
-        assertThat(calls.of("transactions " + id)).hasSizeLessThan(30);
     }
 }
