@@ -2,7 +2,9 @@ package org.eeoutbox.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -44,6 +46,22 @@ class NodesOverKafkaIT extends TwoNodes {
                 Map.entry("auto.commit.interval.ms", "200"),
                 Map.entry("health-enabled", "false"),
                 Map.entry("tracing-enabled", "false"));
+    }
+
+    /** The rebalance when the second node joins may repeat a record, so nothing is published before it. */
+    @Override
+    void awaitSubscriptions() {
+        try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", broker.bootstrapServers()))) {
+            eventually().ignoreExceptions().until(() -> membersWithPartitions(admin) == 2);
+        }
+        super.awaitSubscriptions();
+    }
+
+    private long membersWithPartitions(Admin admin) throws Exception {
+        return admin.describeConsumerGroups(List.of(destination)).all().get().values().stream()
+                .flatMap(group -> group.members().stream())
+                .filter(member -> !member.assignment().topicPartitions().isEmpty())
+                .count();
     }
 
     /** A nack stops the channel or makes a dead letter. */
