@@ -8,14 +8,15 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Application;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 
-/** Appends events, and consumes them in calls of a known duration, the first of which fails. */
+/** Appends events, and consumes them in calls of a known duration. The first event fails, and once more after it is parked. */
 @ApplicationScoped
 @Path("events")
 public class Measured {
@@ -25,7 +26,7 @@ public class Measured {
     @ApplicationPath("api")
     public static class Api extends Application {}
 
-    private final AtomicBoolean first = new AtomicBoolean(true);
+    private final AtomicInteger callsOfFirst = new AtomicInteger();
 
     @Inject
     Outbox outbox;
@@ -44,10 +45,11 @@ public class Measured {
 
     @Incoming("measured")
     @Idempotent("measured")
-    public void consume(@ConsumedEvent(type = "measured") String event) throws InterruptedException {
+    public void consume(@ConsumedEvent(type = "measured") String event, EventMetadata metadata)
+            throws InterruptedException {
         Thread.sleep(CALL_MILLIS);
-        if (first.getAndSet(false)) {
-            throw new IllegalStateException("The first call fails");
+        if (metadata.aggregateId().orElseThrow().equals("0") && callsOfFirst.incrementAndGet() <= 2) {
+            throw new IllegalStateException("The first event fails");
         }
     }
 }

@@ -3,6 +3,7 @@ package org.eeoutbox.tests.liberty.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import java.io.IOException;
 import java.net.URI;
@@ -146,11 +147,25 @@ class TelemetryIT {
     }
 
     private static long counter(String name) {
-        return RECEIVER.latest().get(name).getSum().getDataPoints(0).getAsInt();
+        return RECEIVER.latest().get(name).getSum().getDataPointsList().stream()
+                .filter(point -> isOfTheChannel(point.getAttributesList()))
+                .findFirst()
+                .orElseThrow()
+                .getAsInt();
     }
 
     private static HistogramDataPoint histogram(String name) {
-        return RECEIVER.latest().get(name + "_bucket").getHistogram().getDataPoints(0);
+        return RECEIVER.latest().get(name + "_bucket").getHistogram().getDataPointsList().stream()
+                .filter(point -> isOfTheChannel(point.getAttributesList()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Parked events count under a channel of their own. */
+    private static boolean isOfTheChannel(List<KeyValue> labels) {
+        return labels.stream()
+                .anyMatch(label -> label.getKey().equals("channel")
+                        && label.getValue().getStringValue().equals("measured"));
     }
 
     private static ConditionFactory eventually() {
