@@ -163,7 +163,7 @@ class SeveralRelaysIT extends RelaysContract {
     }
 
     private static String knowingTheFormat(String sql) {
-        return sql.contains("AS attempts") || sql.contains(", attempts, reason, available_at FROM")
+        return sql.contains("AS attempts") || sql.contains(", attempts, reason, available_at,")
                 ? sql.replaceFirst("occurred_at, format,", "occurred_at, 1 AS format,")
                 : sql;
     }
