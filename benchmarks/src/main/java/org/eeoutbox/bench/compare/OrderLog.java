@@ -27,8 +27,12 @@ record OrderLog(List<Step> steps) {
 
     /** The healthy consumer's lags, as known at {@code asOf}, for the events fired from {@code from} and before {@code to}. */
     List<Lag> lags(long from, long to, long asOf) {
+        return lags(HEALTHY, from, to, asOf);
+    }
+
+    List<Lag> lags(String consumer, long from, long to, long asOf) {
         Map<String, Long> effects = new HashMap<>();
-        named(HEALTHY).forEach(step -> effects.putIfAbsent(step.event(), step.committed()));
+        named(consumer).forEach(step -> effects.putIfAbsent(step.event(), step.committed()));
         List<Lag> lags = new ArrayList<>();
         for (Step fired : named(FIRED)) {
             if (fired.committed() >= from && fired.committed() < to) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.KafkaBroker;
@@ -22,8 +23,17 @@ import org.jspecify.annotations.NullMarked;
 record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
 
     /** The application's channel for each row. */
-    static final Map<String, String> ROWS =
-            Map.of("retries", "failing", "retries-kafka", "kafka", "retries-batches", "batched");
+    static final Map<String, String> ROWS = Map.of(
+            "retries",
+            "failing",
+            "retries-kafka",
+            "kafka",
+            "retries-batches",
+            "batched",
+            "retries-opened",
+            "failing",
+            "retries-opened-kafka",
+            "kafka");
 
     static final String CURRENT = "outbox";
 
@@ -49,8 +59,9 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
                 System.out.println(table.markdown());
                 double limit = table.median(CURRENT, CONTROL).orElseThrow() + 2 * PaymentService.SOON_MILLIS;
                 missed += RATES.stream()
-                                .anyMatch(rate ->
-                                        table.median(CURRENT, lagAt(rate)).orElseThrow() > limit)
+                                .flatMap(rate -> Stream.of(lagAt(rate), ownLagAt(rate)))
+                                .anyMatch(
+                                        column -> table.median(CURRENT, column).orElseThrow() > limit)
                         ? 1
                         : 0;
             }
@@ -88,11 +99,17 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
             RetryLoad load = each.getValue();
             Run.say("Measuring " + row + " of " + version);
             table.add(version, CONTROL, load.round(RATES.get(0)).lag());
-            load.park(parked);
+            if (row.contains("opened")) {
+                load.parkWithOpenBreaker(parked);
+            } else {
+                load.park(parked);
+            }
             for (int i = 0; i < ROUNDS; i++) {
                 for (int rate : RATES) {
                     RetryLoad.Round round = load.round(rate);
                     table.add(version, lagAt(rate), round.lag());
+                    table.add(version, ownLagAt(rate), round.ownLag());
+                    table.add(version, "own p99 at " + rate + "/s, ms", round.ownP99());
                     table.add(version, "retries/s at " + rate + "/s", round.retries());
                 }
             }
@@ -103,5 +120,9 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
 
     private static String lagAt(int rate) {
         return "p50 at " + rate + "/s, ms";
+    }
+
+    private static String ownLagAt(int rate) {
+        return "own " + lagAt(rate);
     }
 }

@@ -13,24 +13,34 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
 
     private static final Duration ROUND = Duration.ofSeconds(8);
 
-    /** The median lag of healthy events in milliseconds, and the failed retries a second. */
-    record Round(double lag, double retries) {}
+    /**
+     * The lags of healthy events in milliseconds, and the failed retries a second.
+     *
+     * @param lag the median in the consumer that has no retries
+     * @param ownLag the median in the consumer whose retries fail
+     */
+    record Round(double lag, double ownLag, double ownP99, double retries) {}
+
+    /** Like a bad import: nothing succeeds in between, so the circuit breaker opens until the first healthy event. */
+    void parkWithOpenBreaker(int events) throws SQLException, InterruptedException {
+        service.set(Fault.FAILS_AT_ONCE_FOR_POISON);
+        for (int i = 0; i < events; i++) {
+            firePoison(i);
+        }
+        awaitParked(events, () -> {});
+        service.set(Fault.FAILS_SOON_FOR_POISON);
+    }
 
     /** Healthy events come in between, so that the circuit breaker sees poison events and no outage. */
     void park(int events) throws SQLException, InterruptedException {
         service.set(Fault.FAILS_AT_ONCE_FOR_POISON);
         for (int i = 0; i < events; i++) {
-            shop.fire(channel + "." + PaymentService.POISON + "." + i, 1);
+            firePoison(i);
             if (i % 10 == 0) {
                 fireHealthy();
             }
         }
-        if (!IsolationIncidents.await(() -> {
-            fireHealthy();
-            return shop.count("SELECT COUNT(*) FROM outbox_waiting WHERE reason = 'retry'") >= events;
-        })) {
-            throw new IllegalStateException("The poison events of '" + channel + "' were not parked in time.");
-        }
+        awaitParked(events, this::fireHealthy);
         service.set(Fault.FAILS_SOON_FOR_POISON);
         // As after some hours of retries. The circuit breaker may have spared them their first attempts.
         database.execute("UPDATE outbox_waiting SET attempts = 20, error_kind = 'IOException' WHERE id IN"
@@ -47,12 +57,18 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
         }
         long end = System.currentTimeMillis();
         double retries = (service.failures() - attempts) * 1e3 / (end - start);
-        IsolationIncidents.await(() -> lags(start, end).stream().allMatch(OrderLog.Lag::delivered));
-        long[] millis = lags(start, end).stream()
+        double[] other = sortedLags(OrderLog.HEALTHY, start, end);
+        double[] own = sortedLags(OrderLog.SICK, start, end);
+        return new Round(other[other.length / 2], own[own.length / 2], own[own.length * 99 / 100], retries);
+    }
+
+    private double[] sortedLags(String consumer, long start, long end) throws SQLException, InterruptedException {
+        IsolationIncidents.await(() -> lags(consumer, start, end).stream().allMatch(OrderLog.Lag::delivered));
+        return lags(consumer, start, end).stream()
                 .mapToLong(OrderLog.Lag::millis)
                 .sorted()
+                .asDoubleStream()
                 .toArray();
-        return new Round((double) millis[millis.length / 2], retries);
     }
 
     /** Fixes the service, and returns the seconds until all parked events have taken effect. */
@@ -78,11 +94,24 @@ record RetryLoad(IsolationIncidents shop, Database database, PaymentService serv
                 "UPDATE outbox_waiting SET available_at = now() WHERE reason = 'retry' AND available_at > now()");
     }
 
-    private List<OrderLog.Lag> lags(long start, long end) throws SQLException {
-        return shop.log().lags(start, end, System.currentTimeMillis());
+    private List<OrderLog.Lag> lags(String consumer, long start, long end) throws SQLException {
+        return shop.log().lags(consumer, start, end, System.currentTimeMillis());
     }
 
     private void fireHealthy() {
         shop.fire(channel + ".healthy." + UUID.randomUUID(), 1);
+    }
+
+    private void firePoison(int number) {
+        shop.fire(channel + "." + PaymentService.POISON + "." + number, 1);
+    }
+
+    private void awaitParked(int events, Runnable meanwhile) throws SQLException, InterruptedException {
+        if (!IsolationIncidents.await(() -> {
+            meanwhile.run();
+            return shop.count("SELECT COUNT(*) FROM outbox_waiting WHERE reason = 'retry'") >= events;
+        })) {
+            throw new IllegalStateException("The poison events of '" + channel + "' were not parked in time.");
+        }
     }
 }
