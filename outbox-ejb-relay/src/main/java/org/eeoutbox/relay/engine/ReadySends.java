@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The sends of a batch that wait only for the destination's capacity, oldest first. Retries and first attempts take
- * turns, so that slow failures cannot starve healthy events.
+ * {@linkplain RetryTurns turns}, so that slow failures cannot starve healthy events.
  */
 @NullMarked
 final class ReadySends {

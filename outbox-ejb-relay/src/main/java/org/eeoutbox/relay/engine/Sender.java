@@ -47,7 +47,7 @@ final class Sender {
     private long deadline;
     private long acks;
     private long brokerLatency;
-    private boolean retryIsNext;
+    private final RetryTurns turns = new RetryTurns();
 
     Sender(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox) {
         this.channel = channel;
@@ -211,11 +211,11 @@ final class Sender {
         // One worker at a time. A send beyond the capacity could wait behind hanging calls, reserved for this node.
         synchronized (channel.shared()) {
             while (!batch.ready.isEmpty() && hasCapacity()) {
-                Send next = batch.ready.remove(retryIsNext);
+                Send next = batch.ready.remove(turns.isRetryNext());
                 if (!destination.holdsBack(next.claimed)) {
                     send(next);
                 }
-                retryIsNext = !retryIsNext;
+                turns.taken(next.claimed);
             }
         }
     }
@@ -297,6 +297,7 @@ final class Sender {
     private void confirmed(Send send) {
         send.batch.move(send, SendState.ACKED);
         acks++;
+        turns.ended(send.claimed, /* failed= */ false);
         brokerLatency = destination.tracksSends() ? 0 : send.nanosToAnswer();
         channel.confirmed(send.event.id());
         if (send.claimed.isRetry()) {
@@ -342,6 +343,7 @@ final class Sender {
             relay.listeners().aborted(send.event);
             send.batch.fail(send, failures.decided(send.claimed, decided, false));
         } else {
+            turns.ended(send.claimed, /* failed= */ true);
             relay.listeners().consumerFailed(send.event, decided.cause());
             Trouble trouble = failures.sort(send.event, decided);
             blame(send, trouble, decided.cause(), false, last -> failures.decided(send.claimed, decided, last));

@@ -112,6 +112,12 @@ final class InMemoryStore implements OutboxStore, Backlog {
         return event;
     }
 
+    /** An event that has failed once, and is due again. */
+    synchronized void appendRetry(ShardId shard, String aggregate) {
+        OutboxEvent event = append(shard, aggregate, false);
+        events(shard).put(position, new Row(event, 1, Optional.empty(), false, false));
+    }
+
     /** A scheduled event that has just been released. */
     synchronized OutboxEvent appendOverdue(ShardId shard, String aggregate) {
         OutboxEvent plain = append(shard, aggregate, false);

@@ -35,6 +35,9 @@ final class CallHistory {
 
     long retriesPausedUntil;
 
+    /** Whether the last retry has failed within {@link #SLOW_FAILURE_NANOS}. */
+    boolean retryFailedSoon;
+
     /** Since when events have been parked without a copy coming back to this node for its first call. */
     @Nullable
     Long awaitsCopySince;
@@ -81,6 +84,7 @@ final class CallHistory {
         failedNanos = 0;
         if (retry) {
             retriedNanos = 0;
+            retryFailedSoon = false;
             retriesPausedUntil = now;
         }
         breaker.success(now);

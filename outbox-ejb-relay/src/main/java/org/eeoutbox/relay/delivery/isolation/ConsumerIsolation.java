@@ -165,6 +165,11 @@ public final class ConsumerIsolation {
             return false;
         }
         CallHistory history = find(subject.tenant());
+        if (state == ConsumerState.WATCHED && subject.isRetry() && history != null && history.retryFailedSoon) {
+            // New events are parked behind a retry on a dedicated thread, which would delay them more than this call
+            // does.
+            return nanos >= 2 * CallHistory.SLOW_FAILURE_NANOS;
+        }
         boolean quick = Math.max(nanos, lastSuccessNanos) < QUICK_NANOS;
         return (history != null && history.slowedDown) || (!quick && (subject.isCopy() || state.parksEvents()));
     }
@@ -211,6 +216,10 @@ public final class ConsumerIsolation {
 
     /** Records a call that failed after {@code nanos}, for another reason than an outage of the outbox's database. */
     void failed(CallSubject subject, long nanos) {
+        CallHistory known = find(subject.tenant());
+        if (known != null && subject.isRetry()) {
+            known.retryFailedSoon = nanos < CallHistory.SLOW_FAILURE_NANOS;
+        }
         if (!limits.parks() || nanos < CallHistory.SLOW_FAILURE_NANOS) {
             return;
         }

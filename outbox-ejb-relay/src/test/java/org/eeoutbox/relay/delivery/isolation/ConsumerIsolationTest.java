@@ -68,6 +68,36 @@ class ConsumerIsolationTest {
     }
 
     @Test
+    void retriesThatFailSoonStayOnTheChannelsThreadsAfterAnIncident() {
+        failSlowly("");
+        billing.failed(of(RETRY, ""), 99 * MILLI);
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 0))
+                .as("while diverted")
+                .isTrue();
+
+        billing.succeeded(of(EVENT, ""), MILLI);
+
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 200 * MILLI - 1)).isFalse();
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 200 * MILLI)).isTrue();
+        assertThat(billing.expectsSlowCall(of(NEW_COPY, ""), 50 * MILLI)).isTrue();
+    }
+
+    @Test
+    void retriesGetThreadsOfTheirOwnAgainOnceOneFailsSlowlyOrSucceeds() {
+        billing.failed(of(RETRY, ""), 4 * SECOND);
+        billing.failed(of(RETRY, ""), MILLI);
+        billing.failed(of(RETRY, ""), 100 * MILLI);
+        billing.failed(of(EVENT, ""), MILLI);
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 50 * MILLI)).isTrue();
+
+        billing.failed(of(RETRY, ""), MILLI);
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 50 * MILLI)).isFalse();
+
+        billing.succeeded(of(RETRY, ""), MILLI);
+        assertThat(billing.expectsSlowCall(of(RETRY, ""), 50 * MILLI)).isTrue();
+    }
+
+    @Test
     void aHangDiverts() {
         assertThat(billing.isHanging("", 5 * SECOND - 1)).isFalse();
         assertThat(billing.isHanging("", 5 * SECOND)).isTrue();
