@@ -103,8 +103,8 @@ class EarIT {
         @Test
         void twoWarsEachPublishThroughTheirOwnKafkaConnector() throws Exception {
             try (OrdersTopic topic = new OrdersTopic()) {
-                Archive ear =
-                        example.withOutboxAndUnitIn(example.withKafka(topic.settings()), "shop.war", "office.war");
+                Archive ear = example.withOutboxAndUnitIn(
+                        example.withKafka(topic.producerSettings()), "shop.war", "office.war");
                 deploy(NAME, ear.module(Enterprise.CORE, core -> core.without(CONSUMER)));
 
                 fireFromEveryModule("two-wars");

@@ -24,8 +24,11 @@ final class OrdersTopic implements AutoCloseable {
     }
 
     String settings() {
+        return producerSettings() + "mp.messaging.incoming.orders-loopback.group.id=journal.orders\n";
+    }
+
+    String producerSettings() {
         return "mp.messaging.outgoing.orders.connector=outbox-kafka\n"
-                + "mp.messaging.incoming.orders-loopback.group.id=journal.orders\n"
                 + "mp.messaging.outgoing.orders.bootstrap.servers=" + kafka.bootstrapServers() + "\n";
     }
 
