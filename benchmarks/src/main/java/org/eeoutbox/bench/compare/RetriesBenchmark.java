@@ -23,17 +23,12 @@ import org.jspecify.annotations.NullMarked;
 record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
 
     /** The application's channel for each row. */
-    static final Map<String, String> ROWS = Map.of(
-            "retries",
-            "failing",
-            "retries-kafka",
-            "kafka",
-            "retries-batches",
-            "batched",
-            "retries-opened",
-            "failing",
-            "retries-opened-kafka",
-            "kafka");
+    static final Map<String, String> ROWS = Map.ofEntries(
+            Map.entry("retries", "failing"),
+            Map.entry("retries-kafka", "kafka"),
+            Map.entry("retries-batches", "batched"),
+            Map.entry("retries-opened", "failing"),
+            Map.entry("retries-opened-kafka", "kafka"));
 
     static final String CURRENT = "outbox";
 

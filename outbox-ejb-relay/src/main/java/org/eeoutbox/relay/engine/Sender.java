@@ -44,10 +44,10 @@ final class Sender {
     private final long timeoutNanos;
     private final Destination destination;
     private final boolean pipelines;
+    private final RetryTurns turns = new RetryTurns();
     private long deadline;
     private long acks;
     private long brokerLatency;
-    private final RetryTurns turns = new RetryTurns();
 
     Sender(Channel channel, RelayContext relay, SendLedger ledger, Mailbox mailbox) {
         this.channel = channel;

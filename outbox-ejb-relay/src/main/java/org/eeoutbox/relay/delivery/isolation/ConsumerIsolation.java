@@ -166,8 +166,7 @@ public final class ConsumerIsolation {
         }
         CallHistory history = find(subject.tenant());
         if (state == ConsumerState.WATCHED && subject.isRetry() && history != null && history.retryFailedSoon) {
-            // New events are parked behind a retry on a dedicated thread, which would delay them more than this call
-            // does.
+            // On a dedicated thread it would have new events parked, which delays them more than the call does.
             return nanos >= 2 * CallHistory.SLOW_FAILURE_NANOS;
         }
         boolean quick = Math.max(nanos, lastSuccessNanos) < QUICK_NANOS;
