@@ -37,7 +37,8 @@ class RetryTurnsTest extends RelayFixture {
     }
 
     private String deliver(String kinds) {
-        for (char kind : kinds.toCharArray()) {
+        for (int i = 0; i < kinds.length(); i++) {
+            char kind = kinds.charAt(i);
             if (Character.isUpperCase(kind)) {
                 store.appendRetry(SHARD, String.valueOf(kind));
             } else {
