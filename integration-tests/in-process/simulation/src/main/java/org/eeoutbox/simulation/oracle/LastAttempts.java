@@ -3,6 +3,7 @@ package org.eeoutbox.simulation.oracle;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 import org.eeoutbox.simulation.oracle.Step.Result;
@@ -20,7 +21,7 @@ record LastAttempts(Facts facts, Invocations invocations) {
                 .map(send -> violation(send, "was quarantined by a call that was not its last attempt."));
         Stream<Violation> repeated = history.where(step -> step.kind == Kind.SEND).stream()
                 .flatMap(next -> previous(next).filter(send -> hasFailedOrdinarily(send, next)).stream())
-                .filter(send -> failedCalls(send).anyMatch(call -> Boolean.TRUE.equals(call.lastAttempt)))
+                .filter(this::hadLastAttempt)
                 .map(send -> violation(send, "was delivered again after its last attempt."));
         Stream<Violation> parked = history
                 .where(call -> Boolean.TRUE.equals(call.lastAttempt)
@@ -29,6 +30,19 @@ record LastAttempts(Facts facts, Invocations invocations) {
                 .stream()
                 .map(call -> violation(call, "had a last attempt, although a failure would have parked it."));
         return Stream.of(unannounced, repeated, parked).flatMap(each -> each);
+    }
+
+    /** A producer's duplicates can be parked in several rows, which may run at once. A call does not know its row. */
+    private boolean hadLastAttempt(Step send) {
+        Predicate<Step> last = call -> Boolean.TRUE.equals(call.lastAttempt);
+        return failedCalls(send).allMatch(last)
+                || failedCalls(send).filter(last).anyMatch(call -> !mayBeOfAnotherRow(call, send));
+    }
+
+    private boolean mayBeOfAnotherRow(Step call, Step send) {
+        return facts.history().where(other -> other.isSend() && !Objects.equals(other.row, send.row)).stream()
+                .flatMap(this::failedCalls)
+                .anyMatch(call::equals);
     }
 
     private static Violation violation(Step step, String text) {

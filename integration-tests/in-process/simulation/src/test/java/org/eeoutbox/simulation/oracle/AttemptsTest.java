@@ -131,6 +131,24 @@ class AttemptsTest {
         assertThat(broken(true, Exhausted.STAYS)).isEqualTo(allowed ? List.of() : List.of(7));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aRowIsNotBlamedForTheLastAttemptOfAnotherRowOfItsEvent(boolean ownIsLast) {
+        Step other = history.step(Kind.SEND).of(event).row(UUID.randomUUID()).begin();
+        Step own = history.step(Kind.SEND).of(event).row(ROW).begin();
+        invoke("fails");
+        invoke("fails");
+        own.end(Result.FAILED);
+        other.end(Result.FAILED);
+        List<Step> calls = history.where(step -> step.kind == Kind.CALL);
+        calls.get(0).toldLastAttempt(true);
+        calls.get(1).toldLastAttempt(ownIsLast);
+
+        history.step(Kind.SEND).of(event).row(ROW).begin();
+
+        assertThat(broken(true, Exhausted.STAYS).contains(LastAttempts.PROMISE)).isEqualTo(ownIsLast);
+    }
+
     @Test
     void anAckMustNotPassAnEarlierMessageOfItsPartition() {
         history.step(Kind.RECEIVE).of(event).assignment("p0").begin();
