@@ -44,7 +44,7 @@ class ConnectionPoolIT extends LockedTableCase {
 
         hang(2, "retry");
         passTime();
-        // Logins take real time, so the pauses between the counts must too. Skipping them would make a login last half a minute.
+        // Logins take real time, so the pauses between the counts must too.
         Deployed.eventually(() -> hangingCalls() >= 20);
 
         assertThat(warnings).hasValue(0);
