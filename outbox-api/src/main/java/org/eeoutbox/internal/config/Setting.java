@@ -15,7 +15,7 @@ import org.eeoutbox.spi.RelayMode;
  */
 public enum Setting {
     /** Selects a {@code DefaultSet}. */
-    DEFAULTS("outbox.defaults", "1", "1", "4"),
+    DEFAULTS("outbox.defaults", "1", "1", "5"),
     /** The CloudEvents source of this application's events. */
     SOURCE("outbox.source", "/outbox"),
     /** The channel of an event that names none. */
