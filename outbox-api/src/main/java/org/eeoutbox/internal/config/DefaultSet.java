@@ -137,8 +137,53 @@ public final class DefaultSet {
         return number >= 4;
     }
 
-    boolean refusesMistakes() {
-        return number >= 4;
+    /**
+     * With sets 1 to 4, a transaction can commit although {@code fire} has thrown, and an observer's event can overtake its cause.
+     *
+     * @return whether such a commit fails, and events are stored in the order in which they were fired
+     */
+    public boolean commitsOnlyWithEvents() {
+        return number >= 5;
+    }
+
+    /**
+     * With sets 1 to 4, an event can have the numeric aggregate id 0.
+     *
+     * @return whether {@code fire} takes 0 for an id that has not been generated yet
+     */
+    public boolean refusesZeroIds() {
+        return number >= 5;
+    }
+
+    /**
+     * With sets 1 to 4, a test may run under a login that reaches other databases than its own.
+     *
+     * @return whether the test kit refuses such a login, instead of warning
+     */
+    public boolean confinesLoginsOfTests() {
+        return number >= 5;
+    }
+
+    /**
+     * Sets 1 to 4 skip an event that another release of the application has published to a broker, if its type is unknown here.
+     *
+     * @return whether such an event is kept for the release that knows it
+     */
+    public boolean keepsEventsOfOtherReleases() {
+        return number >= 5;
+    }
+
+    /**
+     * With sets 1 to 4, a consumer that a rolling release adds misses the events that the old nodes deliver.
+     *
+     * @return whether a node parks a copy for each running consumer that it lacks
+     */
+    public boolean parksForOtherNodes() {
+        return number >= 5;
+    }
+
+    boolean refuses(Mistake mistake) {
+        return number >= mistake.refusedFrom();
     }
 
     static String defaultOf(Setting setting, ConfigReader config) {

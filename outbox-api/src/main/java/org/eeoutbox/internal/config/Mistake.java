@@ -1,7 +1,9 @@
 package org.eeoutbox.internal.config;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
@@ -14,24 +16,39 @@ import org.eeoutbox.internal.log.Log;
  * @param problem whole sentences that say what is wrong, and what follows from it
  * @param fix a whole sentence that says how to correct it
  * @param ifMeant completes "If it is meant, ...", without a full stop
+ * @param refusedFrom the first set of defaults that refuses it
  */
-public record Mistake(String problem, String fix, String ifMeant) {
+public record Mistake(String problem, String fix, String ifMeant, int refusedFrom) {
+
+    /**
+     * Describes a mistake that release 10 has reported, and that set 4 therefore refuses.
+     *
+     * @param problem what is wrong
+     * @param fix how to correct it
+     * @param ifMeant how to say that it is meant
+     */
+    public Mistake(String problem, String fix, String ifMeant) {
+        this(problem, fix, ifMeant, 4);
+    }
 
     /**
      * Refuses mistakes, or logs one warning for each.
      *
      * @param mistakes those that one check has found; usually none
      * @param config the application's configuration
-     * @throws OutboxConfigurationException with all of them, if the application's set of defaults refuses mistakes
+     * @throws OutboxConfigurationException with all of those that the application's set of defaults refuses
      */
     public static void report(Collection<Mistake> mistakes, Config config) {
-        List<String> messages =
-                mistakes.stream().map(Mistake::message).distinct().toList();
-        if (!messages.isEmpty() && DefaultSet.of(config).refusesMistakes()) {
-            throw new OutboxConfigurationException(String.join("\n", messages));
+        List<String> refused = new ArrayList<>();
+        for (Mistake mistake : new LinkedHashSet<>(mistakes)) {
+            if (DefaultSet.of(config).refuses(mistake)) {
+                refused.add(mistake.message());
+            } else {
+                Log.named("org.eeoutbox.config").log(Level.WARNING, "OUTBOX-115 " + mistake.message());
+            }
         }
-        for (String message : messages) {
-            Log.named("org.eeoutbox.config").log(Level.WARNING, "OUTBOX-115 " + message);
+        if (!refused.isEmpty()) {
+            throw new OutboxConfigurationException(String.join("\n", refused));
         }
     }
 
