@@ -53,6 +53,9 @@ final class SqlDump {
             if (dump.hasVersion(9)) {
                 dump.rows("outbox_report");
             }
+            if (dump.hasVersion(10)) {
+                dump.rows("outbox_node_consumer");
+            }
             // MySQL has no sequence: AUTO_INCREMENT continues above the rows that were inserted.
             if (!database.equals("mysql")) {
                 dump.position();

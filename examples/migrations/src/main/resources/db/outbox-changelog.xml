@@ -74,6 +74,13 @@
     <sqlFile path="${outbox.ddl}/v9.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
 
+  <changeSet id="outbox-10" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 10</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v10.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
+
   <!-- Keep these last, so that the roles get their privileges on new tables. Remove them if you use no roles. -->
   <changeSet id="outbox-roles-postgresql" author="eeoutbox" dbms="postgresql" runAlways="true" runOnChange="true">
     <sqlFile path="${outbox.ddl}/roles.sql" encoding="UTF-8" stripComments="false" splitStatements="false"/>

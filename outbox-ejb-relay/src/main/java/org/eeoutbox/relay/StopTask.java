@@ -13,11 +13,16 @@ public final class StopTask {
 
     /** Runs work on a thread of its own, and interrupts it after two seconds. */
     public static void run(Runnable work) {
+        run(work, WAIT);
+    }
+
+    /** Runs work on a thread of its own, and interrupts it after a timeout. */
+    public static void run(Runnable work, Duration timeout) {
         Thread thread = new Thread(work, "outbox-stop");
         thread.setDaemon(true);
         thread.start();
         try {
-            thread.join(WAIT.toMillis());
+            thread.join(Math.max(1, timeout.toMillis()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

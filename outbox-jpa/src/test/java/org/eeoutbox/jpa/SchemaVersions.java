@@ -51,6 +51,7 @@ public final class SchemaVersions {
             sql.execute("DROP TABLE outbox_node");
             sql.execute("DROP TABLE outbox_call");
             sql.execute("DROP TABLE outbox_report");
+            sql.execute("DROP TABLE outbox_node_consumer");
             sql.execute("DELETE FROM outbox_schema WHERE version >= 7");
         }
     }

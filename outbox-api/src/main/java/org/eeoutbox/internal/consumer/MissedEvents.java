@@ -39,6 +39,14 @@ public interface MissedEvents {
         }
     }
 
+    /**
+     * Events that a node has delivered.
+     *
+     * @param events their channel and type
+     * @param satisfied the other nodes' consumers that have got a copy of them, or did not need one
+     */
+    record Delivered(Events events, Set<String> satisfied) {}
+
     /** How a channel's events reach its consumers. */
     enum Transport {
         /** The relay delivers the events in process, without a broker. */
@@ -87,7 +95,7 @@ public interface MissedEvents {
      * @return the open gaps of all nodes
      * @throws org.eeoutbox.OutboxStoreException if the database fails
      */
-    List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Events, Long> delivered);
+    List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered);
 
     /**
      * Records that a node has stopped. No missed events are reported for its consumers until another node that has them

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -177,4 +178,11 @@ public interface Parking {
      * @return empty if the schema is too old to have it
      */
     Optional<CallJournal> journal();
+
+    /**
+     * Gives access to the nodes' descriptions, without reaching the database.
+     *
+     * @return those in this store
+     */
+    NodeDirectory directory();
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.channel;
 
 import jakarta.enterprise.inject.Instance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
@@ -20,6 +22,7 @@ import org.eeoutbox.relay.consumer.ConsumerBeans;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
+import org.eeoutbox.relay.delivery.peers.ConsumerDescriptions;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
@@ -62,13 +65,16 @@ public final class ConsumerWiring {
     }
 
     /** A new engine that has no subscription and is not started; empty if there is no typed consumer. */
-    public Optional<DeliveryEngine> engine(Instance<Object> beans, WorkerThreads threads, LongSupplier nanoClock) {
+    public Optional<DeliveryEngine> engine(
+            Instance<Object> beans, WorkerThreads threads, LongSupplier nanoClock, Duration peerLease) {
         if (plan.consumers().isEmpty()) {
             return Optional.empty();
         }
         ConfigReader reader = new ConfigReader(facts.config());
+        var descriptions = new ConsumerDescriptions(
+                ApplicationIdentity.of(reader), DefaultSet.of(facts.config()).parksForOtherNodes(), plan.relayed());
         var defaults = new DeliveryEngine.Defaults(
-                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed());
+                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed(), descriptions, peerLease);
         boolean parks =
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);

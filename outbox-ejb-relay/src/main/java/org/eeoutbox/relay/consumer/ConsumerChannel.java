@@ -66,6 +66,11 @@ public final class ConsumerChannel {
         return plan.incoming().map(IncomingChannel::name);
     }
 
+    /** Returns the connector's channel; empty for a local channel. */
+    public Optional<IncomingChannel> incoming() {
+        return plan.incoming();
+    }
+
     public ConsumerSettings settings() {
         return plan.settings();
     }

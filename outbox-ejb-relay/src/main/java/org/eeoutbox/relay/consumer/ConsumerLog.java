@@ -14,6 +14,14 @@ public enum ConsumerLog implements LogMessage {
             321,
             Level.WARNING,
             "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
+    NODES_DIFFER(
+            398,
+            Level.INFO,
+            "Other running nodes have different consumers or event types, as during a release. Each node parks events for the consumers that it lacks."),
+    NOT_PARKED_FOR_PEER(
+            399,
+            Level.WARNING,
+            "Event %s on channel '%s' cannot be parked, so the consumer '%s' of another node misses it. %s"),
     UNKNOWN_TYPE(322, Level.INFO, "Skipped event %s on channel '%s': no consumer takes its type, '%s'."),
     FAILED(323, Level.WARNING, "The consumer '%s' (%s) failed on event %s of channel '%s'."),
     EXHAUSTED(324, Level.ERROR, "Event %s on channel '%s' has failed %s%s and %s."),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
@@ -70,7 +71,12 @@ public final class TypedConsumer {
 
     /** Whether this consumer has a method with the given name, in the form that {@link #methodFor} returns. */
     public boolean hasMethod(String method) {
-        return methods.stream().anyMatch(each -> each.traits().name().equals(method));
+        return methodNames().contains(method);
+    }
+
+    /** Returns the names of this consumer's methods, in the form that {@link #methodFor} returns. */
+    public Set<String> methodNames() {
+        return methods.stream().map(each -> each.traits().name()).collect(Collectors.toSet());
     }
 
     public RetryPolicy policy() {

@@ -46,6 +46,8 @@ import org.eeoutbox.relay.delivery.isolation.CallLimits;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.PoolMeter;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve;
+import org.eeoutbox.relay.delivery.peers.ConsumerDescriptions;
+import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.TenantGate;
@@ -68,8 +70,14 @@ public final class DeliveryEngine {
      * @param source the CloudEvents source of local events
      * @param localConcurrency the default concurrency of a local channel
      * @param relayed the channels that the relay has in its plan
+     * @param peerLease for how long a node relies on its list of the other nodes
      */
-    public record Defaults(String source, int localConcurrency, Set<String> relayed) {}
+    public record Defaults(
+            String source,
+            int localConcurrency,
+            Set<String> relayed,
+            ConsumerDescriptions descriptions,
+            Duration peerLease) {}
 
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
@@ -90,7 +98,9 @@ public final class DeliveryEngine {
     private final Pauses pauses;
     private final NodeRecord record;
     private final Set<String> relayed;
-    private volatile Optional<MissedEventsMonitor> missedEvents = Optional.empty();
+    private final Peers peers;
+    private final Membership membership;
+    private volatile boolean started;
     private volatile boolean stopping;
 
     /**
@@ -112,6 +122,8 @@ public final class DeliveryEngine {
         this.threads = threads;
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
+        this.peers = new Peers(
+                defaults.descriptions().of(record.id(), registry.channels()), parking, defaults.peerLease(), nanoClock);
         CrashGuard crashes = new CrashGuard(record, this::eventName);
         CallFailureClassifier classifier =
                 new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
@@ -124,7 +136,8 @@ public final class DeliveryEngine {
                     new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock),
                     limits);
         }
-        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), this::commitBeforePause);
+        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), peers, this::commitBeforePause);
+        membership = new Membership(peers, pauses, record, local, nanoClock);
     }
 
     private String eventName(Call call) {
@@ -153,6 +166,7 @@ public final class DeliveryEngine {
                 clock,
                 BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
+        events.peerCopies().use(peers);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
         local.add(events, scheduler, gate, limits.diverts());
@@ -163,10 +177,17 @@ public final class DeliveryEngine {
      * at each heartbeat. May block on the database.
      */
     public void refresh() {
-        if (pauses.refresh(clock.getAsLong())) {
-            record.refresh();
-            missedEvents.ifPresent(MissedEventsMonitor::checkIfDue);
-        }
+        membership.heartbeat();
+    }
+
+    /** Takes the place of the first {@link #refresh}. During a release, it waits until the other nodes know this one. */
+    public void join() {
+        membership.join();
+    }
+
+    /** Records that this node is running, if that is due. May block on the database. */
+    public void renew() {
+        membership.renew();
     }
 
     /** The id of this run of the node. */
@@ -298,9 +319,9 @@ public final class DeliveryEngine {
                 .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
                 .toList();
         if (!own.isEmpty()) {
-            MissedEventsMonitor monitor = new MissedEventsMonitor(table, own, clock);
+            MissedEventsMonitor monitor = new MissedEventsMonitor(table, own, peers, clock);
             observe(monitor);
-            missedEvents = Optional.of(monitor);
+            membership.reportWith(monitor);
         }
     }
 
@@ -309,7 +330,7 @@ public final class DeliveryEngine {
      * detected. Empty unless that detection is enabled.
      */
     public Optional<RelayListener> missedEventsListener() {
-        return missedEvents.map(RelayListener.class::cast);
+        return membership.missedEvents().map(RelayListener.class::cast);
     }
 
     /** The names of each channel's consumers. */
@@ -393,6 +414,7 @@ public final class DeliveryEngine {
     /** Starts the schedulers of all channels. No consumer is called until then. */
     public void start() {
         schedulers.values().forEach(Scheduler::start);
+        started = true;
     }
 
     /**
@@ -402,12 +424,17 @@ public final class DeliveryEngine {
      * event would otherwise be redelivered. A paused channel cannot do that. From now on a failure uses no attempt,
      * since the consumer's beans may be gone. Calls that outlast {@code grace} are interrupted, and get a moment to
      * roll back.
+     *
+     * @param poll makes the relays poll. During a release, they deliver other nodes' copies for up to two thirds of {@code grace}
      */
-    public void stop(Duration grace, Runnable stopRelay) {
+    public void stop(Duration grace, Runnable poll, Runnable stopRelay) {
         long deadline = System.nanoTime() + grace.toNanos();
         stopping = true;
         subscribers.forEach(ChannelSubscriber::stop);
         try {
+            if (started) {
+                membership.handOver(grace.multipliedBy(2).dividedBy(3), poll);
+            }
             stopRelay.run();
         } finally {
             for (ChannelSubscriber subscriber : subscribers) {
@@ -419,10 +446,7 @@ public final class DeliveryEngine {
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
-            record.stop();
-            if (!grace.isZero()) {
-                missedEvents.ifPresent(MissedEventsMonitor::finish);
-            }
+            membership.leave(grace);
             registry.channels().forEach(ConsumerChannel::close);
         }
     }

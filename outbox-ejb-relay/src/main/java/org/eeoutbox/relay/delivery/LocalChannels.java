@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
@@ -48,6 +49,7 @@ final class LocalChannels {
     private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
     private final Map<ServedConsumer, Set<String>> namesWithoutInbox = new HashMap<>();
     private final FormerChannels former = new FormerChannels();
+    private volatile boolean onlyCopies;
 
     LocalChannels(Routes routes, DeliveryEngine.Defaults defaults) {
         this.routes = routes;
@@ -64,7 +66,7 @@ final class LocalChannels {
             var consumers = new LocalDestination.Consumers(
                     row -> events.local(row, defaults.source()),
                     events.channel()::whyUnknown,
-                    events::isPaused,
+                    () -> onlyCopies || events.isPaused(),
                     /* batches= */ true,
                     (row, store) -> false,
                     // A local channel's events do not wait for a stopped consumer if that can be diverted.
@@ -83,7 +85,9 @@ final class LocalChannels {
                             && !defaults.relayed().contains(own))) {
                 var consumers = new LocalDestination.Consumers(
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
-                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
+                        copy -> events.peerCopies()
+                                .whyLeft(consumer, copy)
+                                .or(() -> CopyDelivery.whyUnknown(consumer.consumer(), copy)),
                         consumer::isPaused,
                         /* batches= */ false,
                         (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store),
@@ -96,6 +100,19 @@ final class LocalChannels {
                 consumer.consumer().types().ifPresent(taken -> types.put(offered, taken));
             }
         }
+    }
+
+    /** Leaves the local channels' new events to other nodes from now on. */
+    void claimOnlyCopies() {
+        onlyCopies = true;
+    }
+
+    /** Whether any store has copies on one of some parking channels. Takes a query for each. */
+    boolean hasCopies(List<String> channels) {
+        Stream<Parking> ofTenants =
+                listed.values().stream().map(each -> each.store().parking());
+        return Stream.concat(Stream.of(routes.defaultStore().parking().get()), ofTenants)
+                .anyMatch(store -> channels.stream().anyMatch(store::hasCopies));
     }
 
     /** Wakes a store's relay after an event has been parked. Does nothing for a tenant store that has no relay yet. */

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,22 +13,31 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Delivered;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.operations.ConsumerGap;
+import org.eeoutbox.relay.StopTask;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.delivery.peers.ChannelPeers;
+import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects events that new consumers miss during a rolling deployment. Remembers when this node last delivered each
+ * Detects events that new consumers miss during a rolling deployment, where no copies are parked for them.
+ * Remembers when this node last delivered each
  * event type, and compares that with the consumers of newer nodes. Logs the events that were missed on this node's
  * channels, whichever node delivered them. Thread-safe.
  */
@@ -55,8 +65,9 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     private final Set<String> channels;
     private final Set<String> localChannels;
     private final LongSupplier clock;
-    private final long startNanos = System.nanoTime();
-    private final Map<Events, Long> delivered = new ConcurrentHashMap<>();
+    private final Peers peers;
+    private volatile long startNanos = System.nanoTime();
+    private final Map<Delivered, Long> delivered = new ConcurrentHashMap<>();
     private volatile boolean hasNewDeliveries;
     private volatile boolean working;
     private volatile boolean stopped;
@@ -70,7 +81,8 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     private long checkedAt;
     private @Nullable MissedEvents missedEvents;
 
-    MissedEventsMonitor(Supplier<MissedEvents> table, List<Interest> own, LongSupplier nanoClock) {
+    MissedEventsMonitor(Supplier<MissedEvents> table, List<Interest> own, Peers peers, LongSupplier nanoClock) {
+        this.peers = peers;
         this.table = table;
         this.own = own;
         this.channels = own.stream().map(each -> each.events().channel()).collect(Collectors.toSet());
@@ -85,7 +97,9 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     @Override
     public void acked(OutboxEvent event, long nanos) {
         if (localChannels.contains(event.channel())) {
-            note(new Events(event.channel(), event.message().type()));
+            note(
+                    new Events(event.channel(), event.message().type()),
+                    () -> EventMetadata.of(Map.of(), event.message().headers()));
         }
     }
 
@@ -98,13 +112,18 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
     public void consumed(ConsumerChannel channel, Envelope event) {
         if (channels.contains(channel.name())) {
             String type = channel.typeOf(event);
-            note(new Events(channel.name(), type.length() <= MissedEvents.MAX_TYPE ? type : ""));
+            note(new Events(channel.name(), type.length() <= MissedEvents.MAX_TYPE ? type : ""), event::metadata);
         }
     }
 
-    private void note(Events events) {
-        if (delivered.size() < MAX_TYPES || delivered.containsKey(events)) {
-            delivered.put(events, System.nanoTime());
+    private void note(Events events, Supplier<EventMetadata> metadata) {
+        ChannelPeers others = peers.running(events.channel());
+        Set<String> satisfied = others.differ()
+                ? others.owed(events.type(), Subtypes.of(metadata.get())).satisfied()
+                : Set.of();
+        Delivered key = new Delivered(events, satisfied);
+        if (delivered.size() < MAX_TYPES || delivered.containsKey(key)) {
+            delivered.put(key, System.nanoTime());
             hasNewDeliveries = true;
         }
     }
@@ -136,18 +155,16 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
      * delay the stop. Starts its own thread, since a stopping server may supply none.
      */
     void finish() {
+        boolean first = !stopped;
         stopped = true;
-        if (!working) {
-            return;
+        if (first && working) {
+            StopTask.run(this::withdraw, STOP_TIMEOUT);
         }
-        Thread thread = new Thread(this::withdraw, "outbox-stop");
-        thread.setDaemon(true);
-        thread.start();
-        try {
-            thread.join(STOP_TIMEOUT.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    }
+
+    /** Moves the time from which this node's consumers expect every event. To be called before the first check. */
+    void startsNow() {
+        startNanos = System.nanoTime();
     }
 
     private void withdraw() {
@@ -180,13 +197,35 @@ final class MissedEventsMonitor implements RelayListener, CallObserver {
             }
             if (started != null) {
                 hasNewDeliveries = false;
-                missedEvents().compare(own, started, Map.copyOf(delivered)).forEach(this::log);
+                Map<Delivered, Long> untilNow = Map.copyOf(delivered);
+                for (NodeDescription node = peers.nextVanished(); node != null; node = peers.nextVanished()) {
+                    missedEvents().withdraw(interestsOf(node));
+                }
+                missedEvents().compare(own, started, untilNow).forEach(this::log);
             }
             working = started != null;
         } catch (RuntimeException e) {
             working = false;
             LOG.log(Level.DEBUG, "Could not compare this node's consumers with those of other nodes.", e);
         }
+    }
+
+    /** Names a killed node's rows, which would otherwise show its consumers as running for half an hour. */
+    private static List<Interest> interestsOf(NodeDescription node) {
+        List<Interest> interests = new ArrayList<>();
+        for (DescribedConsumer consumer : node.consumers()) {
+            for (DescribedConsumer.TakenType taken : consumer.types()) {
+                var events = new Events(
+                        consumer.source().channel(), taken.type().isEmpty() ? MissedEvents.ANY_TYPE : taken.type());
+                interests.add(new Interest(
+                        events,
+                        consumer.name(),
+                        consumer.inbox().idempotent(),
+                        MissedEvents.Transport.BROKER,
+                        Set.of()));
+            }
+        }
+        return interests;
     }
 
     private void log(ConsumerGap gap) {

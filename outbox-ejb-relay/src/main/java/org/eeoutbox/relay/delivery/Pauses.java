@@ -21,6 +21,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.PauseReader;
 import org.eeoutbox.relay.delivery.call.Recipient;
+import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
@@ -70,11 +71,11 @@ public final class Pauses {
      *
      * @param beforeWaiting gets the channels that a pause is about to stop entirely, and may block for a moment
      */
-    Pauses(List<ChannelDeliveries> channels, StoreHandle store, Consumer<Set<String>> beforeWaiting) {
+    Pauses(List<ChannelDeliveries> channels, StoreHandle store, Peers peers, Consumer<Set<String>> beforeWaiting) {
         this.channels = channels;
         this.store = store;
         this.beforeWaiting = beforeWaiting;
-        this.reader = new PauseReader(store, this::apply);
+        this.reader = new PauseReader(store, peers, this::apply);
         for (ChannelDeliveries events : channels) {
             events.pauseCheck().use(reader);
             ConsumerChannel channel = events.channel();

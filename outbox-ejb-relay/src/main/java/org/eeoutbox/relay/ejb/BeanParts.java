@@ -111,7 +111,8 @@ public final class BeanParts implements NodeParts {
 
     @Override
     public Optional<DeliveryEngine> delivery(Host host) {
-        Optional<DeliveryEngine> delivery = plan.consumers().engine(beans, host, host::consumerNanoTime);
+        Optional<DeliveryEngine> delivery =
+                plan.consumers().engine(beans, host, host::consumerNanoTime, host.peerLease());
         delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
         delivery.ifPresent(engine -> beans.select(CallObserver.class).forEach(engine::observe));
         return delivery;

@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.tenant.Store;
@@ -23,6 +24,11 @@ public interface Host extends WorkerThreads {
     /** The clock that times the consumers' calls and their retries. It differs only where a host speeds up the relays alone. */
     default long consumerNanoTime() {
         return nanoTime();
+    }
+
+    /** For how long, in real time, a node relies on its list of the other nodes. It must be the same on all nodes. */
+    default Duration peerLease() {
+        return Duration.ofSeconds(3);
     }
 
     /** Whether the server has stopped its timers on purpose, so that the node gets no ticks. */

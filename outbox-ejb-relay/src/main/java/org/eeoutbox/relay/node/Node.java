@@ -99,7 +99,7 @@ public final class Node {
         Node node = new Node(parts, host);
         try {
             node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine.pauses())));
-            node.followPauses();
+            node.delivery.ifPresent(DeliveryEngine::join);
             if (host.hasIncomingConnectors()) {
                 node.delivery.ifPresent(parts::subscribe);
             }
@@ -176,6 +176,7 @@ public final class Node {
     public void report() {
         // A server's pool logs a stack trace for each connection that it cannot open.
         if (!stopping && (publishing.isEmpty() || !pace.isFailing())) {
+            delivery.ifPresent(DeliveryEngine::renew);
             reporter.reportIfDue();
         }
     }
@@ -276,14 +277,19 @@ public final class Node {
         stop(grace, () -> publishing.ifPresent(any -> RelayLog.STOPPED.log()));
     }
 
+    private void pollAllStores() {
+        stores.tick(/* poll= */ true);
+        stores.statuses().forEach(store -> stores.poll(store.name()));
+    }
+
     private void stop(Duration grace, Runnable relaysStopped) {
         long deadline = System.nanoTime() + grace.toNanos();
         stopping = true;
         Runnable stopRelays = () -> {
-            stores.stop(grace);
+            stores.stop(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             relaysStopped.run();
         };
-        delivery.ifPresentOrElse(engine -> engine.stop(grace, stopRelays), stopRelays);
+        delivery.ifPresentOrElse(engine -> engine.stop(grace, this::pollAllStores, stopRelays), stopRelays);
         reporter.stop();
         retentionRuns.awaitEnd(deadline);
         // On some servers the metrics outlive the application.

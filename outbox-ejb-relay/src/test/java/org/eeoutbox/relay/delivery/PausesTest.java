@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.NodeDescription;
+import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,7 +25,10 @@ class PausesTest {
     private final List<Integer> reads = new ArrayList<>();
     private final List<Integer> reports = new ArrayList<>();
     private final Pauses pauses = new Pauses(
-            List.of(), new StoreHandle("default", this::parking, () -> !this.down, () -> true), waiting -> {});
+            List.of(),
+            new StoreHandle("default", this::parking, () -> !this.down, () -> true),
+            new Peers(new NodeDescription(UUID.randomUUID(), "shop", List.of()), this::parking, Duration.ZERO, () -> 0),
+            waiting -> {});
     private Optional<Set<String>> paused = Optional.of(Set.of());
     private boolean down;
     private boolean readOnly;

@@ -23,6 +23,7 @@ import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.consumer.Subscription;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -42,6 +43,7 @@ import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.report.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -189,6 +191,11 @@ public final class JdbcParking implements Parking {
         return read(sql -> Migrations.has(sql, JdbcCallJournal.SCHEMA_VERSION))
                 ? Optional.of(new JdbcCallJournal(runner))
                 : Optional.empty();
+    }
+
+    @Override
+    public NodeDirectory directory() {
+        return new JdbcNodeDirectory(runner);
     }
 
     /** A listed store's tables may not fit while the application runs. That is no fault of an event. */

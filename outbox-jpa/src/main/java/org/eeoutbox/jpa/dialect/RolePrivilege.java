@@ -59,6 +59,7 @@ public record RolePrivilege(
             case "outbox_subscription" -> "pausing a consumer";
             case "outbox_report" -> "the nodes' reports";
             case "outbox_node" -> "tracking the running nodes";
+            case "outbox_node_consumer" -> "parking events for the consumers of other nodes";
             case "outbox_call" -> "detecting events that crash a node";
             case "outbox_rollout", "outbox_served" -> "reporting events that a release leaves behind";
             case "outbox_waiting" -> "cancelling a scheduled event";

@@ -66,7 +66,7 @@ public record VersionRows(int version, boolean lost, List<String> inserts) {
     private static int versionOfStructure(Sql sql, SchemaDialect dialect, Names names) throws SQLException {
         if (hasColumn(sql, dialect, names, "outbox_waiting", "failed_consumer")) {
             if (dialect.exists(sql.connection(), names, "outbox_report")) {
-                return 9;
+                return dialect.exists(sql.connection(), names, "outbox_node_consumer") ? 10 : 9;
             }
             return dialect.exists(sql.connection(), names, "outbox_call") ? 8 : 7;
         }

@@ -131,3 +131,16 @@ SET @next_grant = IF(@has_reports, 'GRANT SHOW VIEW ON outbox_report TO outbox_a
 PREPARE next_grant FROM @next_grant;
 EXECUTE next_grant;
 DEALLOCATE PREPARE next_grant;
+
+-- For parking events for the consumers of other nodes, from schema version 10.
+SET @has_descriptions = (SELECT COUNT(*) FROM outbox_schema WHERE version = 10);
+SET @next_grant = IF(@has_descriptions, 'GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_descriptions, 'GRANT SELECT ON outbox_node_consumer TO outbox_operator', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+SET @next_grant = IF(@has_descriptions, 'GRANT SHOW VIEW ON outbox_node_consumer TO outbox_application', 'DO 0');
+PREPARE next_grant FROM @next_grant;
+EXECUTE next_grant;
+DEALLOCATE PREPARE next_grant;

@@ -94,6 +94,14 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- For parking events for the consumers of other nodes.
+DO $$ BEGIN
+  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 10) THEN
+    GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay;
+    GRANT SELECT ON outbox_node_consumer TO outbox_operator;
+  END IF;
+END $$;
+
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
 -- outboxctl doctor checks each GRANT that begins a line, so these are not indented.

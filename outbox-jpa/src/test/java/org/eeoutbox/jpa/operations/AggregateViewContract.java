@@ -103,7 +103,7 @@ abstract class AggregateViewContract {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 4, 5, 6, 7, 8, 9})
+    @ValueSource(ints = {2, 4, 5, 6, 7, 8, 9, 10})
     void anIncidentIsShownOnTablesOfEachVersion(int version) throws SQLException {
         open(version);
         UUID first = fire("42");

@@ -99,7 +99,7 @@ final class Node implements AutoCloseable {
     /** The action runs once the stop has begun. */
     void close(Duration grace, Runnable meanwhile) {
         if (container.isRunning()) {
-            node.delivery().orElseThrow().stop(grace, meanwhile);
+            node.delivery().orElseThrow().stop(grace, () -> {}, meanwhile);
             node.stop(Duration.ZERO);
             container.close();
         }

@@ -184,7 +184,9 @@ public final class BatchDelivery implements Batcher {
             boolean recorded = channel.classifier()
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
-            if (recorded || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
+            // Only a single delivery parks copies for other nodes.
+            boolean owed = channel.peerCopies().owed(each.route().event()).hasCopies();
+            if (recorded || owed || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
                 break; // Later events must not overtake this one.
             }
         }

@@ -44,6 +44,7 @@ public final class ChannelDeliveries {
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
     private final PauseCheck pauseCheck;
+    private final PeerCopies peerCopies;
     private final LongSupplier clock;
     private final LogLimiter limiter;
 
@@ -69,6 +70,7 @@ public final class ChannelDeliveries {
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
         this.pauseCheck = new PauseCheck(channel, routes);
+        this.peerCopies = new PeerCopies(channel, limiter);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
@@ -112,6 +114,10 @@ public final class ChannelDeliveries {
 
     public PauseCheck pauseCheck() {
         return pauseCheck;
+    }
+
+    public PeerCopies peerCopies() {
+        return peerCopies;
     }
 
     /** The channel's consumers, in the order in which they are called. */

@@ -119,6 +119,7 @@ public final class CopyDelivery extends Delivery {
         }
         String method = copy.message().headers().get(ParkedCopy.METHOD);
         return method == null
+                        || method.equals(ParkedCopy.FOR_PEER)
                         || consumer.channel().settings().unknownTypes() == UnknownTypes.SKIP
                         || takes(consumer, copy)
                 ? Optional.empty()
@@ -169,7 +170,9 @@ public final class CopyDelivery extends Delivery {
         }
         ConsumerProgress progress = progressOfConsumers().get(0);
         try {
-            if (consumer.isPaused() || !copy.isUnchanged()) {
+            if (consumer.isPaused()
+                    || deliveries.peerCopies().whyLeft(consumer, copy.event()).isPresent()
+                    || !copy.isUnchanged()) {
                 return false;
             }
             NextAction action = recorded.isPresent() ? progress.after(recorded.get()) : deliver(progress, supervision);

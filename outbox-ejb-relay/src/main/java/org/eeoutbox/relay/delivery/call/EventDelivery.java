@@ -1,5 +1,8 @@
 package org.eeoutbox.relay.delivery.call;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -12,6 +15,7 @@ import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
+import org.eeoutbox.relay.delivery.peers.ChannelPeers;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
@@ -33,6 +37,9 @@ final class EventDelivery extends Delivery {
 
     /** The event with its tenant; null while the message cannot be read. */
     private volatile Routes.@Nullable Owned owned;
+
+    /** What an earlier run has parked for other nodes' consumers; null if none has. */
+    private volatile ChannelPeers.@Nullable Owed parkedForPeers;
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
@@ -79,9 +86,8 @@ final class EventDelivery extends Delivery {
         try {
             route = route();
         } catch (RuntimeException | LinkageError e) {
-            ConsumerChannel failed = channel.channel();
-            failed.reportFailure();
-            whole().withoutParking(channel.classifier().classify(failed.policy(), failed.name(), e));
+            channel.channel().reportFailure();
+            failAsAWhole(e);
             return true;
         }
         if (route.state() == TenantState.RETIRED) {
@@ -93,6 +99,46 @@ final class EventDelivery extends Delivery {
             whole().after(CallVerdict.NotCalled.STORE_FOUND);
             return true;
         }
+        try {
+            if (!parkForPeers(route)) {
+                return false;
+            }
+        } catch (RuntimeException e) {
+            failAsAWhole(e);
+            return true;
+        }
+        return callConsumers(route, supervision);
+    }
+
+    private void failAsAWhole(Throwable cause) {
+        ConsumerChannel failed = channel.channel();
+        whole().withoutParking(channel.classifier().classify(failed.policy(), failed.name(), cause));
+    }
+
+    /** Parks the copies for other nodes' consumers, and returns false if an operator has removed or changed the row. */
+    private boolean parkForPeers(Route route) {
+        ChannelPeers.Owed owed = channel.peerCopies().owed(route.event());
+        if (!owed.hasCopies() || owed.equals(parkedForPeers)) {
+            return true;
+        }
+        // This node may have such a consumer, and lack only the method.
+        List<Recipient> own = channel.recipients().stream()
+                .filter(each -> owed.isTakenBy(each.name()))
+                .toList();
+        LocalRow row = row();
+        if (row != null) {
+            own.forEach(each ->
+                    route.queues().forEach(queue -> row.queues().forget(requireNonNull(each.parking()), queue)));
+        }
+        if (!channel.peerCopies().park(owed, route, original())) {
+            return false;
+        }
+        own.forEach(each -> progressOf(each.name()).after(CallVerdict.DONE));
+        parkedForPeers = owed;
+        return true;
+    }
+
+    private boolean callConsumers(Route route, CallSupervision supervision) {
         for (Recipient consumer : channel.recipients()) {
             ConsumerProgress progress = progressOf(consumer.name());
             if (progress.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {

@@ -6,13 +6,14 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 
 /**
  * Reads from the default store which consumers are paused, and tracks whether an outage may have hidden a pause. Thread-safe.
  *
  * <p>Waiting deliveries notice the end of an outage before the heartbeat does. So after an outage they {@linkplain #catchUp read
- * the pauses} themselves, before any call.
+ * the pauses} themselves, before any call. They also do when the list of {@link Peers}, which the same statement reads, has expired.
  */
 public final class PauseReader {
 
@@ -30,6 +31,7 @@ public final class PauseReader {
     private static final long AFTER_FAILURE_NANOS = Duration.ofSeconds(20).toNanos();
 
     private final StoreHandle store;
+    private final Peers peers;
     private final Consumer<Set<String>> apply;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile State state = State.IN_DOUBT;
@@ -42,7 +44,8 @@ public final class PauseReader {
      * Creates a reader that passes the paused consumers' channels, such as {@code orders@billing}, to {@code apply}, one thread
      * at a time.
      */
-    public PauseReader(StoreHandle store, Consumer<Set<String>> apply) {
+    public PauseReader(StoreHandle store, Peers peers, Consumer<Set<String>> apply) {
+        this.peers = peers;
         this.store = store;
         this.apply = apply;
     }
@@ -78,11 +81,12 @@ public final class PauseReader {
 
     /** Marks the pauses as possibly outdated, because the default store has failed elsewhere. */
     public void doubt() {
+        peers.storeFailed();
         state = State.IN_DOUBT;
     }
 
     boolean isInDoubt() {
-        return state == State.IN_DOUBT;
+        return state == State.IN_DOUBT || (state == State.CURRENT && peers.isExpired());
     }
 
     /** Reads the pauses if they may be outdated. Returns false if the store is still unavailable. Concurrent callers share one attempt. */
@@ -94,9 +98,10 @@ public final class PauseReader {
         lock.lock();
         try {
             if (isInDoubt() && outage.equals(lastOutage)) {
+                state = State.IN_DOUBT;
                 readOrFindCause();
             }
-            return !isInDoubt();
+            return state != State.IN_DOUBT;
         } finally {
             lock.unlock();
         }
@@ -120,8 +125,9 @@ public final class PauseReader {
     private boolean read() {
         Optional<Set<String>> paused;
         try {
-            paused = store.parking().get().paused();
+            paused = peers.poll();
         } catch (RuntimeException e) {
+            peers.storeFailed();
             // An application may consume without any tables. Code that needs the tables reports an outage.
             LOG.log(System.Logger.Level.DEBUG, "Could not read the consumers' pauses.", e);
             return false;

@@ -16,6 +16,7 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.TypedConsumer;
@@ -220,11 +221,13 @@ public final class ConsumerParking {
     }
 
     private boolean isOrderedByInbox(EventOrder event) {
-        return !consumer.channel().isLocal()
-                && consumer.rejectsGaps()
-                && event.position()
-                        .filter(position -> position.previousSequence().isPresent())
-                        .isPresent();
+        return !consumer.channel().isLocal() && consumer.rejectsGaps() && hasPredecessor(event);
+    }
+
+    private static boolean hasPredecessor(EventOrder event) {
+        return event.position()
+                .filter(position -> position.previousSequence().isPresent())
+                .isPresent();
     }
 
     /**
@@ -250,6 +253,16 @@ public final class ConsumerParking {
         Optional<ShardId> shard = store.parking().get().park(id, copy, sorted, row);
         shard.ifPresent(stored -> wakeRelay.accept(store.name(), stored));
         return shard.map(stored -> id);
+    }
+
+    /** Stores a copy for another node's consumer, and returns false if an operator has removed or changed the row. */
+    public static boolean parkFor(
+            DescribedConsumer.InboxUse inbox, StoreHandle store, OutboxMessage copy, @Nullable OutboxEvent row) {
+        boolean sorted = inbox.rejectsGaps() && hasPredecessor(new EventOrder(copy.headers()));
+        return store.parking()
+                .get()
+                .park(CopyId.of(copy, inbox.idempotent()), copy, sorted, row)
+                .isPresent();
     }
 
     /** Whether a copy is still to be delivered as it was parked. That takes a query, which compares only its id and content. */

@@ -71,6 +71,12 @@ public final class ParkedCopy {
     public static final String METHOD = ParkingChannel.METHOD;
 
     /**
+     * The value of {@link #METHOD} or {@link #TAKEN_BY} in a copy that a node has parked for another node's consumer. Once
+     * no node has a method for it, it is treated like a new event of its type.
+     */
+    public static final String FOR_PEER = "*";
+
+    /**
      * The header that names another consumer that accepts the event. A copy with this header only preserves its
      * aggregate's order.
      */

@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.operations.change;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,10 +13,10 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.OptionalTables;
 import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.operations.AffectedConsumers;
@@ -46,32 +45,20 @@ public final class ChannelConsumers {
             reported.add(new Reported(each.channel(), each.consumer(), row.running(), each.local()));
         }
         if (session.hasVersion(ConsumerTable.SCHEMA_VERSION)) {
-            reported.addAll(ofRelays(session.sql()));
+            reported.addAll(OptionalTables.unlessDenied(session.sql(), ChannelConsumers::ofRelays, List.of()));
         }
         return new ChannelConsumers(reported);
     }
 
-    /** None if the roles have not been renewed since the migration. The operator can still change events then. */
     private static List<Reported> ofRelays(Sql sql) throws SQLException {
         Instant recent = sql.now().minus(ConsumerTable.VALIDITY);
-        Savepoint before = sql.connection().setSavepoint();
-        try {
-            List<Reported> all = sql.list(
-                    row -> new Reported(
-                            row.getString("channel"),
-                            row.getString("consumer"),
-                            requireNonNull(sql.instant(row, "seen_at")).isAfter(recent),
-                            /* local= */ false),
-                    "SELECT channel, consumer, seen_at FROM outbox_consumer");
-            sql.connection().releaseSavepoint(before);
-            return all;
-        } catch (SQLException e) {
-            if (!SqlErrors.isDenied(e)) {
-                throw e;
-            }
-            sql.connection().rollback(before);
-            return List.of();
-        }
+        return sql.list(
+                row -> new Reported(
+                        row.getString("channel"),
+                        row.getString("consumer"),
+                        requireNonNull(sql.instant(row, "seen_at")).isAfter(recent),
+                        /* local= */ false),
+                "SELECT channel, consumer, seen_at FROM outbox_consumer");
     }
 
     /** The consumers of the events that are stored on a channel. */

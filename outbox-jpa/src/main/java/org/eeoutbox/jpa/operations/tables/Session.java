@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.operations.tables;
 
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +10,9 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.OptionalTables;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.report.ReportTable;
@@ -155,7 +154,7 @@ public final class Session {
     public List<SubscriptionTable.Row> subscriptions() throws SQLException {
         if (subscriptions == null) {
             subscriptions = hasVersion(SubscriptionTable.SCHEMA_VERSION)
-                    ? unlessDenied(any -> new SubscriptionTable(sql).all(), List.of())
+                    ? OptionalTables.unlessDenied(sql, any -> new SubscriptionTable(sql).all(), List.of())
                     : List.of();
         }
         return subscriptions;
@@ -164,23 +163,8 @@ public final class Session {
     /** The nodes' reports; none if the tables are too old, or if the roles have not been renewed since their migration. */
     public NodeReports reports() throws SQLException {
         return hasVersion(ReportTable.SCHEMA_VERSION)
-                ? unlessDenied(any -> new ReportTable(sql).read(), NodeReports.NONE)
+                ? OptionalTables.unlessDenied(sql, any -> new ReportTable(sql).read(), NodeReports.NONE)
                 : NodeReports.NONE;
-    }
-
-    private <T> T unlessDenied(Sql.Work<T> query, T otherwise) throws SQLException {
-        Savepoint before = sql.connection().setSavepoint();
-        try {
-            T result = query.in(sql);
-            sql.connection().releaseSavepoint(before);
-            return result;
-        } catch (SQLException e) {
-            if (!SqlErrors.isDenied(e)) {
-                throw e;
-            }
-            sql.connection().rollback(before);
-            return otherwise;
-        }
     }
 
     /** Whether nothing publishes the channel. A pause does not stop an external reader. */

@@ -101,7 +101,7 @@ public record OverviewQuery(
 
     /** A broker's consumer that does not park has a row only while it is in trouble. */
     private boolean needsOwnRow(String consumer) {
-        ReportedFacts facts = ReportedFacts.of(consumer, reports, consumers);
+        ReportedFacts facts = ReportedFacts.of(consumer, reports);
         return reports.latest(consumer).orElseThrow().consumer().intake().reception() != Reception.LOCAL
                 && (facts.state() != State.OK
                         || facts.calls().hangs()
@@ -183,7 +183,7 @@ public record OverviewQuery(
                 lag,
                 waits,
                 quarantine,
-                ReportedFacts.of(channel, reports, consumers));
+                ReportedFacts.of(channel, reports));
     }
 
     private @Nullable Events quarantine(String channel, Count count) throws SQLException {

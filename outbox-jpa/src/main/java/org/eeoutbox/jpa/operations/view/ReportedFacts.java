@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.operations.view;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +17,7 @@ import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.FailureSummary;
-import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
 import org.eeoutbox.jpa.store.report.ReportedNode;
@@ -41,18 +38,12 @@ record ReportedFacts(
         @Nullable OnNode missing,
         boolean complete) {
 
-    static ReportedFacts of(String name, NodeReports reports, List<SubscriptionTable.Row> subscriptions) {
+    static ReportedFacts of(String name, NodeReports reports) {
         OnNode latest = reports.latest(name).orElse(null);
         if (latest == null) {
             return ofChannel(name, reports);
         }
-        // Nodes of release 7 and earlier, and older nodes that have run since a rollback, show only in
-        // outbox_subscription.
-        Instant reportedUntil = latest.node().seenAt().plus(NodeReport.VALIDITY);
-        boolean complete = !reports.hasUnreported(latest.consumer().channel())
-                && subscriptions.stream()
-                        .noneMatch(row -> row.seenAt().isAfter(reportedUntil)
-                                && row.subscription().ownChannel().equals(name));
+        boolean complete = !reports.hasUnreported(latest.consumer().channel());
         return new ReportedFacts(
                 Map.of(),
                 reports.runningWith(name),

@@ -12,17 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
 
 /** All nodes' reports at one moment, and what follows from them about each consumer. Immutable. */
 public final class NodeReports {
 
     /** For tables without reports, and for a user who may not read them. */
-    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of());
+    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of(), Map.of());
 
     /** How long a node that is gone stays in the list, unless it was the last to run a consumer. */
     private static final Duration LISTED = Duration.ofMinutes(10);
@@ -36,11 +39,17 @@ public final class NodeReports {
     private final Instant now;
     private final List<ReportedNode> nodes;
     private final List<Unreported> unreported;
+    private final Map<UUID, NodeDirectory.Entry> descriptions;
 
     /** By the consumer's own channel, such as {@code orders@billing}. */
     private final Map<String, List<OnNode>> consumers = new TreeMap<>();
 
-    NodeReports(Instant now, List<ReportedNode> nodes, List<Unreported> unreported) {
+    NodeReports(
+            Instant now,
+            List<ReportedNode> nodes,
+            List<Unreported> unreported,
+            Map<UUID, NodeDirectory.Entry> descriptions) {
+        this.descriptions = descriptions;
         this.now = now;
         this.nodes = nodes;
         this.unreported = unreported;
@@ -89,23 +98,46 @@ public final class NodeReports {
                 : Optional.empty();
     }
 
-    /**
-     * Whether a node has outlived the consumer's last one, and has taken over that node's other consumers or its local channel.
-     * Publishing the same channel is not enough, since a producer may share the tables with the service that consumes it.
-     */
+    /** Whether another release of the consumer's application has outlived the consumer's last node. */
     private boolean wasRemoved(OnNode last) {
-        Predicate<ReportedNode> outlives =
-                node -> node.isRunning(now) || node.seenAt().isAfter(last.node().seenAt());
-        Stream<ReportedNode> successors = last.node().report().consumers().stream()
-                .flatMap(other -> reportsOf(other.ownChannel()))
-                .map(OnNode::node);
-        if (last.consumer().intake().reception() == Reception.LOCAL) {
-            String channel = last.consumer().channel();
-            successors = Stream.concat(
-                    successors,
-                    nodes.stream().filter(node -> node.report().destinations().containsKey(channel)));
+        return nodes.stream()
+                .filter(node ->
+                        node.isRunning(now) || node.seenAt().isAfter(last.node().seenAt()))
+                .anyMatch(node -> replaces(node, last));
+    }
+
+    /**
+     * Whether a node of the same application reads the consumer's events without it, or has started later and continues one of
+     * its node's other channels. The name alone is not enough, since many applications are called ROOT.
+     */
+    private boolean replaces(ReportedNode node, OnNode last) {
+        NodeDirectory.Entry before = descriptions.get(last.node().report().id());
+        NodeDirectory.Entry after = descriptions.get(node.report().id());
+        if (before == null || after == null) {
+            return hasTakenOver(node.report(), last);
         }
-        return successors.anyMatch(outlives);
+        boolean later = after.describedAt().isAfter(before.describedAt());
+        return after.node().application().equals(before.node().application())
+                && before.node().consumers().stream()
+                        .map(DescribedConsumer::source)
+                        .filter(source ->
+                                later || source.channel().equals(last.consumer().channel()))
+                        .anyMatch(source -> !after.node().competingFor(source).isEmpty());
+    }
+
+    /**
+     * Decides for nodes without a description, as before schema version 10, by whether one has the other's remaining consumers
+     * or its local channel. Publishing a broker's channel is not enough, since its producer may share the tables.
+     */
+    private static boolean hasTakenOver(NodeReport node, OnNode last) {
+        if (last.consumer().intake().reception() == Reception.LOCAL
+                && node.destinations().containsKey(last.consumer().channel())) {
+            return true;
+        }
+        Set<String> before = last.node().report().consumers().stream()
+                .map(ConsumerReport::ownChannel)
+                .collect(Collectors.toSet());
+        return node.consumers().stream().anyMatch(each -> before.contains(each.ownChannel()));
     }
 
     /** The nodes that have been gone for a while, and are no missing consumer's last one. */

@@ -19,6 +19,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.internal.report.ReportWriter.Conflict;
@@ -139,11 +140,20 @@ public record ReportTable(Sql sql) {
                         sql.uuid(row, "id"), row.getString("consumers").lines().toList(), time(row, "seen_at")),
                 "SELECT id, consumers, seen_at FROM outbox_node WHERE seen_at > ?",
                 now.minus(NodeReport.VALIDITY)));
+        Map<UUID, NodeDirectory.Entry> descriptions = new DescriptionTable(sql).all();
         others.removeIf(other -> {
             ReportedNode same = nodes.get(other.id());
-            return same != null && (same.stopped() || same.isRunning(now));
+            return same == null
+                    ? isStarting(other, descriptions.get(other.id()))
+                    : (same.stopped() || same.isRunning(now));
         });
-        return new NodeReports(now, List.copyOf(nodes.values()), others);
+        return new NodeReports(now, List.copyOf(nodes.values()), others, descriptions);
+    }
+
+    /** Whether a node has not renewed its row since its start. In a crash loop, there is always such a node. */
+    private static boolean isStarting(NodeReports.Unreported node, NodeDirectory.@Nullable Entry description) {
+        return description != null
+                && node.seenAt().isBefore(description.describedAt().plus(NodeReport.INTERVAL.dividedBy(2)));
     }
 
     private void add(ResultSet row, Map<UUID, ReportedNode> nodes) throws SQLException {

@@ -48,7 +48,7 @@ public record JdbcMissedEvents(
     @Override
     public @Nullable Instant announce(List<Interest> own, @Nullable Instant started, long startNanos) {
         try {
-            if (!runner.read(sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION))) {
+            if (started == null && !runner.read(sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION))) {
                 return null;
             }
             return runner.commit(sql -> {
@@ -115,7 +115,7 @@ public record JdbcMissedEvents(
     }
 
     @Override
-    public List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Events, Long> delivered) {
+    public List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered) {
         try {
             List<RolloutRow> rows = runner.read(sql -> new RolloutTable(sql).recent(started));
             if (rows.stream()
@@ -147,7 +147,7 @@ public record JdbcMissedEvents(
     }
 
     private static List<ConsumerGap> record(
-            Sql sql, List<RolloutRow> rows, List<Interest> own, Instant started, Map<Events, Long> delivered)
+            Sql sql, List<RolloutRow> rows, List<Interest> own, Instant started, Map<Delivered, Long> delivered)
             throws SQLException {
         RolloutTable table = new RolloutTable(sql);
         long nanos = System.nanoTime();
@@ -203,13 +203,14 @@ public record JdbcMissedEvents(
      * Returns the {@link System#nanoTime} at which this node last delivered an event that the row's consumer has
      * missed.
      */
-    private static Optional<Long> lastMissed(RolloutRow row, List<Interest> own, Map<Events, Long> delivered) {
+    private static Optional<Long> lastMissed(RolloutRow row, List<Interest> own, Map<Delivered, Long> delivered) {
         return delivered.entrySet().stream()
-                .filter(last -> row.events().include(last.getKey()))
+                .filter(last -> row.events().include(last.getKey().events()))
+                .filter(last -> !last.getKey().satisfied().contains(row.consumer()))
                 .filter(last -> own.stream()
                         .noneMatch(each -> (each.consumer().equals(row.consumer())
                                         || each.namesWithoutInbox().contains(row.consumer()))
-                                && each.events().include(last.getKey())))
+                                && each.events().include(last.getKey().events())))
                 .map(Map.Entry::getValue)
                 .max(Comparator.naturalOrder());
     }

@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.store.rollout;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +13,7 @@ import org.eeoutbox.internal.consumer.MissedEvents.Events;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.store.OptionalTables;
 import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
@@ -118,19 +116,7 @@ public record RolloutTable(Sql sql) {
      * access since the migration.
      */
     <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
-        if (!Migrations.has(sql, SCHEMA_VERSION)) {
-            return otherwise;
-        }
-        Savepoint before = sql.connection().setSavepoint();
-        try {
-            return work.in(sql);
-        } catch (SQLException e) {
-            if (!SqlErrors.isDenied(e)) {
-                throw e;
-            }
-            sql.connection().rollback(before);
-            return otherwise;
-        }
+        return OptionalTables.ifUsable(sql, SCHEMA_VERSION, work, otherwise);
     }
 
     void announce(Interest own, Remedy remedy, Instant started) throws SQLException {

@@ -175,7 +175,7 @@ public class DirectDeliveryTest {
         List<String> acked = node.receive("payments", List.of(paid("a", 1)));
         eventually().until(() -> calls.get() == 1);
 
-        node.engine.stop(Duration.ofMinutes(1), () -> stopping.complete(null));
+        node.engine.stop(Duration.ofMinutes(1), () -> {}, () -> stopping.complete(null));
 
         assertThat(everParked()).isEmpty();
         assertThat(acked).isEmpty();

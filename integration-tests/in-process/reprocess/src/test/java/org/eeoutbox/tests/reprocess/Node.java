@@ -105,6 +105,11 @@ final class Node implements Host, AutoCloseable {
         return System.nanoTime() + skippedNanos.get();
     }
 
+    @Override
+    public Duration peerLease() {
+        return Duration.ofMillis(300);
+    }
+
     /** Lets its clock jump ahead, which also ages the running calls. */
     void advance(Duration time) {
         skippedNanos.addAndGet(time.toNanos());
@@ -209,8 +214,12 @@ final class Node implements Host, AutoCloseable {
 
     @Override
     public void close() {
+        close(Duration.ofSeconds(1));
+    }
+
+    void close(Duration grace) {
         reports.shutdown();
-        stop(Duration.ofSeconds(1));
+        stop(grace);
     }
 
     void stop(Duration grace) {

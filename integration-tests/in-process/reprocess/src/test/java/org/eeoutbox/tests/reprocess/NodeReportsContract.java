@@ -15,6 +15,8 @@ import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.OutboxOperations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The nodes' reports raise no false alarm, and delivery does not depend on them. Runs under the production roles. */
 abstract class NodeReportsContract extends Releases {
@@ -23,8 +25,7 @@ abstract class NodeReportsContract extends Releases {
     private static final String MAILER = "orders@mailer";
 
     @BeforeEach
-    void configure() throws SQLException {
-        database.execute("DELETE FROM outbox_node");
+    void configure() {
         settings.put("outbox.defaults", Setting.DEFAULTS.max());
         settings.put("mp.messaging.connector.smallrye-kafka.group.id", "shop");
         useBroker(Deployed.Source.LOOPBACK);
@@ -75,15 +76,56 @@ abstract class NodeReportsContract extends Releases {
     @Test
     void besideANodeThatDoesNotReportTheStateIsUnknown() throws SQLException {
         Release older = deploy(Placed.class, Billing.class);
+        older.node().stopHeartbeats();
+        database.execute("DELETE FROM outbox_node_consumer");
 
         stop(reporting(Placed.class, Billing.class));
 
         assertNoAlarm();
         assertThat(row(BILLING).shownState()).isEqualTo("unknown");
         assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("unreported", "stopped");
-        // Long after a rollback, the last report no longer says when the consumer stopped.
-        database.execute("UPDATE outbox_report SET seen_at = seen_at - INTERVAL '1' DAY");
         stop(older);
+        assertThat(row(BILLING).cause()).isEqualTo("not-running");
+    }
+
+    @Test
+    void restartsThatFailBeforeTheirFirstReportLeaveTheConsumerUnserved() throws SQLException {
+        stop(reporting(Placed.class, Billing.class));
+        database.execute("UPDATE outbox_report SET seen_at = seen_at - INTERVAL '5' MINUTE");
+
+        stop(deployIdle(Placed.class, Billing.class));
+        assertThat(row(BILLING).status().state())
+                .as("after a failed deployment")
+                .isEqualTo(State.UNSERVED);
+
+        deployIdle(Placed.class, Billing.class);
+        assertThat(row(BILLING).status().state())
+                .as("with the rows that a kill leaves")
+                .isEqualTo(State.UNSERVED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mp.messaging.connector.smallrye-kafka.group.id, mail", "outbox.source, /mail"})
+    void anotherApplicationWithACommonConsumerDoesNotHideAStoppedOne(String key, String value) {
+        Release billing = reporting(Placed.class, Billing.class, Mailer.class);
+        settings.put(key, value);
+        reporting(Placed.class, Mailer.class);
+
+        stop(billing);
+
+        assertThat(row(BILLING).cause()).isEqualTo("not-running");
+        assertThat(row(BILLING).status().state()).isEqualTo(State.UNSERVED);
+        assertThat(row(MAILER).status().state()).isEqualTo(State.OK);
+    }
+
+    @Test
+    void onlyALaterNodeShowsThatAWholeChannelWasRemoved() {
+        reporting(Placed.class, Mailer.class);
+        stop(reporting(Placed.class, Mailer.class, Sold.class, SalesBilling.class));
+        assertThat(row("sales@billing").cause()).isEqualTo("not-running");
+
+        reporting(Placed.class, Mailer.class);
+
         assertNoAlarm();
     }
 

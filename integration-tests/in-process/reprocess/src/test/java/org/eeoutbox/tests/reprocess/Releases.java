@@ -184,7 +184,7 @@ abstract class Releases {
         log.close();
         database.execute("DELETE FROM effect");
         for (String table :
-                "event waiting quarantine blocked audit published inbox inbox_sequence aggregate consumer subscription rollout served report shard channel"
+                "event waiting quarantine blocked audit published inbox inbox_sequence aggregate consumer subscription rollout served report node shard channel"
                         .split(" ", -1)) {
             database.execute("DELETE FROM outbox_" + table);
         }
@@ -231,9 +231,13 @@ abstract class Releases {
     }
 
     void stop(Release release) {
+        stop(release, Duration.ofSeconds(1));
+    }
+
+    void stop(Release release, Duration grace) {
         running.remove(release);
         release.node().stopHeartbeats();
-        release.node().close();
+        release.node().close(grace);
         release.application().close();
     }
 

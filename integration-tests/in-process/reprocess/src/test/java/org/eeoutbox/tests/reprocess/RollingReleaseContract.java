@@ -1,0 +1,314 @@
+package org.eeoutbox.tests.reprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.log.Release;
+import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.tests.reprocess.Deployed.Source;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Releases and rollbacks of consumers on the recommended defaults, without an operator's help. */
+abstract class RollingReleaseContract extends Releases {
+
+    private static final List<String> ORDERS = List.of("a", "b", "c");
+    private static final String GROUP = "mp.messaging.connector.smallrye-kafka.group.id";
+    private static final Duration GRACE = Duration.ofMinutes(1);
+
+    @Outboxed(aggregate = "order", type = "order.changed", channel = "orders")
+    public record Changed(@AggregateId String order, int step) {}
+
+    @Outboxed(aggregate = "order", type = "order.paid", channel = "orders")
+    public record Paid(@AggregateId String order, int step) {}
+
+    @ApplicationScoped
+    static class Ledger {
+        @Incoming("orders")
+        @Idempotent("ledger")
+        void on(Changed event) {
+            Shop.effect("ledger " + event.order() + " " + event.step());
+        }
+    }
+
+    @ApplicationScoped
+    static class LedgerOfPayments {
+        @Incoming("orders")
+        @Idempotent("ledger")
+        void on(Paid event) {
+            Shop.effect("ledger " + event.order() + " " + event.step());
+        }
+    }
+
+    @ApplicationScoped
+    static class Journal {
+        @Incoming("orders")
+        @Idempotent("journal")
+        void on(Changed event) {
+            Shop.effect("journal " + event.order() + " " + event.step());
+        }
+    }
+
+    @ApplicationScoped
+    static class Mails {
+        @Incoming("orders")
+        @Idempotent("mailer")
+        void on(Changed event) {
+            Shop.effect("mailer " + event.order() + " " + event.step());
+        }
+    }
+
+    @ApplicationScoped
+    static class Prints {
+        @Incoming("orders")
+        void on(Changed event) {
+            Shop.effect("printer " + event.order() + " " + event.step());
+        }
+    }
+
+    private int steps;
+
+    @BeforeEach
+    void configure() {
+        steps = 0;
+        settings.put("outbox.defaults", Setting.DEFAULTS.max());
+    }
+
+    @Tag("guard")
+    @ParameterizedTest
+    @CsvSource({"LOCAL, 1, warn", "LOCAL, 10, warn", "LOOPBACK, 10, reject"})
+    void newConsumersGetEveryEventInOrder(Source source, String batchSize, String order) throws SQLException {
+        use(source);
+        settings.put("outbox.consumer.orders.batch-size", batchSize);
+        Release old = start(Ledger.class);
+        settings.put("outbox.inbox.mailer.order", order);
+        Release next = start(Ledger.class, Mails.class, Prints.class);
+
+        deliverOn(old, next, old, next);
+
+        assertSteps("ledger", 1, 3, 5, 7);
+        assertSteps("mailer", 1, 3, 5, 7);
+        assertSteps("printer", 1, 3, 5, 7);
+        assertNothingToDo(old, next);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOCAL, 1", "LOCAL, 10", "LOOPBACK, 1"})
+    void aFurtherMethodGetsEveryEventInOrder(Source source, String batchSize) throws SQLException {
+        use(source);
+        settings.put("outbox.consumer.orders.batch-size", batchSize);
+        Release old = start(Ledger.class, Mails.class);
+        Release next = start(Ledger.class, Mails.class, LedgerOfPayments.class);
+
+        deliverOn(old, old, next);
+
+        assertSteps("ledger", 1, 2, 3, 4, 5, 6);
+        assertSteps("mailer", 1, 3, 5);
+        assertNothingToDo(old, next);
+    }
+
+    @Test
+    void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
+        Release old = start(Ledger.class);
+        Release next = start(Ledger.class, Mails.class);
+        deliverOn(old);
+        stop(old);
+        Release restarted = start(Ledger.class);
+
+        deliverOn(restarted, next);
+
+        assertSteps("mailer", 1, 3, 5);
+        assertNothingToDo(restarted, next);
+    }
+
+    @Test
+    void aNodeWithoutHeartbeatsLearnsOfTheNewConsumerBeforeItsNextCall() throws SQLException {
+        use(Source.CONNECTOR);
+        Release old = deployIdle(Billing.class);
+        deploy(Billing.class, Mailer.class);
+
+        old.receive(UUID.randomUUID()).join();
+
+        assertThat(effects("mailer")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "LOOPBACK"})
+    void removingAConsumerAndAMethodLeavesNothingBehind(Source source) throws SQLException {
+        use(source);
+        Release old = start(Ledger.class, LedgerOfPayments.class, Mails.class);
+        Release next = start(Ledger.class);
+        deliverOn(old, next);
+
+        stop(old, GRACE);
+        deliverOn(next);
+
+        assertSteps("mailer", 1, 3);
+        assertSteps("ledger", 1, 2, 3, 4, 5);
+        assertNothingToDo(next);
+    }
+
+    @Test
+    void aRenamedConsumerHasEachEffectUnderOneName() throws SQLException {
+        Release old = start(Ledger.class);
+        Release next = start(Journal.class);
+
+        deliverOn(old, next, old);
+
+        assertSteps("ledger", 1, 5);
+        assertSteps("journal", 3);
+    }
+
+    @Test
+    void theCopiesForAVanishedNodeAreBoundedAndOneCommandRemovesThem() throws Exception {
+        Release server = start(Ledger.class);
+        start(Ledger.class, LedgerOfPayments.class, Mails.class);
+        deliverOn(server);
+
+        database.execute(
+                "UPDATE outbox_node SET seen_at = seen_at - INTERVAL '2' MINUTE",
+                "UPDATE outbox_report SET seen_at = seen_at - INTERVAL '2' MINUTE");
+        server.check();
+        server.check();
+        deliverOn(server, server);
+        Deployed.eventually(() -> unpublished().equals(Collections.nCopies(ORDERS.size(), "orders@mailer")));
+        database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' MINUTE");
+        server.node().report();
+
+        assertThat(row("orders@mailer").cause()).isEqualTo("consumer-removed");
+        paste(row("orders@mailer").command().replace("--dry-run", "--yes"));
+        assertSteps("ledger", 1, 3, 5);
+        assertNothingToDo(server);
+    }
+
+    @Test
+    void anotherApplicationsGroupGetsNoCopies() throws SQLException {
+        use(Source.CONNECTOR);
+        Release shop = deploy(Billing.class);
+        settings.put(GROUP, "mail");
+        deploy(Billing.class, Mailer.class);
+        shop.check();
+
+        shop.receive(UUID.randomUUID()).join();
+
+        assertThat(effects("billing")).hasSize(1);
+        assertThat(effects("mailer")).isEmpty();
+    }
+
+    @Test
+    void aCopyIsDeliveredAsItsTenant() throws SQLException {
+        Release old = start(Shop.ShopTenants.class, Ledger.class);
+        Release next = start(Shop.ShopTenants.class, Ledger.class, Mails.class);
+
+        new Shop.ShopTenants().runAs("acme", () -> deliverOn(old, next));
+
+        awaitDrained();
+        assertThat(effectsOf("mailer a ")).containsExactly("1 of acme", "3 of acme");
+    }
+
+    @Test
+    void aNodeOnSetFourParksNothingAndReportsTheGap() throws SQLException {
+        settings.put("outbox.defaults", "4");
+        Release old = start(Ledger.class);
+        settings.put("outbox.defaults", Setting.DEFAULTS.max());
+
+        assertGapIsReported(old);
+    }
+
+    @Test
+    void withTheRolesOfSchemaNineTheGapIsReported() throws SQLException {
+        database.execute("REVOKE SELECT ON outbox_node_consumer FROM outbox_relay, outbox_operator");
+        try {
+            assertGapIsReported(start(Ledger.class));
+            assertThat(overview().nodes()).hasSize(2);
+        } finally {
+            database.execute("GRANT SELECT ON outbox_node_consumer TO outbox_relay, outbox_operator");
+        }
+    }
+
+    private void assertGapIsReported(Release old) throws SQLException {
+        start(Ledger.class, Mails.class);
+        deliverOn(old);
+        old.check();
+
+        assertSteps("mailer");
+        assertThat(inspection.consumerGaps())
+                .singleElement()
+                .matches(gap -> gap.command().isPresent());
+    }
+
+    private void use(Source source) {
+        useBroker(source);
+        if (source != Source.LOCAL) {
+            settings.put(GROUP, "shop");
+        }
+    }
+
+    /** The node polls only once it is passed to {@link #deliverOn}. */
+    private Release start(Class<?>... consumers) {
+        Release release = deploy(Stream.concat(Stream.of(Changed.class, Paid.class), Stream.of(consumers))
+                .toArray(Class<?>[]::new));
+        release.node().report();
+        release.node().stopHeartbeats();
+        return release;
+    }
+
+    /** Lets each node in turn deliver a change and a payment of every order. The last one keeps polling. */
+    private void deliverOn(Release... nodes) {
+        for (Release release : nodes) {
+            Stream.of(nodes).forEach(each -> each.node().stopHeartbeats());
+            List<Object> events = new ArrayList<>();
+            ORDERS.forEach(order -> events.addAll(List.of(new Changed(order, steps + 1), new Paid(order, steps + 2))));
+            steps += 2;
+            release.fire(events);
+            release.node().startHeartbeats();
+            Deployed.eventually(() -> !unpublished().contains("orders"));
+        }
+    }
+
+    private List<String> unpublished() throws SQLException {
+        return database.strings("SELECT channel FROM outbox_event UNION ALL SELECT channel FROM outbox_waiting");
+    }
+
+    private void assertSteps(String consumer, Integer... expected) throws SQLException {
+        awaitDrained();
+        for (String order : ORDERS) {
+            assertThat(effectsOf(consumer + " " + order + " "))
+                    .as("%s of order %s", consumer, order)
+                    .map(Integer::valueOf)
+                    .containsExactly(expected);
+        }
+    }
+
+    private List<String> effectsOf(String prefix) throws SQLException {
+        return database.strings("SELECT name FROM effect WHERE name LIKE ? ORDER BY id", prefix + "%").stream()
+                .map(name -> name.substring(prefix.length()))
+                .toList();
+    }
+
+    private void assertNothingToDo(Release... nodes) {
+        for (Release each : nodes) {
+            each.node().startHeartbeats();
+            each.check();
+        }
+        assertThat(overview().rows()).allMatch(row -> row.status().state() == State.OK);
+        assertThat(inspection.consumerGaps()).isEmpty();
+        assertThat(logged("OUTBOX-386")).isEmpty();
+    }
+}

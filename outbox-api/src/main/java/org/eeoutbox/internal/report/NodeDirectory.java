@@ -1,0 +1,54 @@
+package org.eeoutbox.internal.report;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Which nodes run which consumers. A node runs if it has renewed its row in the crash journal within {@link
+ * NodeReport#VALIDITY}. Thread-safe. Each method throws {@link org.eeoutbox.OutboxStoreException} if the database fails.
+ */
+public interface NodeDirectory {
+
+    /**
+     * What a node reads at each heartbeat, in one statement.
+     *
+     * @param paused the parking channels of the paused consumers
+     * @param running the described nodes that run
+     * @param silent the described nodes that have neither stopped cleanly nor been seen lately
+     */
+    record Poll(Set<String> paused, Set<UUID> running, Set<UUID> silent) {}
+
+    /**
+     * A stored description.
+     *
+     * @param node the description
+     * @param describedAt when it was written, by the database's clock
+     */
+    record Entry(NodeDescription node, Instant describedAt) {}
+
+    /**
+     * Stores a node's description, and removes those of nodes that are long gone.
+     *
+     * @param node this node
+     * @return false if the tables are too old, or the roles have not been renewed since their migration
+     */
+    boolean describe(NodeDescription node);
+
+    /**
+     * Reads the pauses and the nodes.
+     *
+     * @return empty if the tables are missing or access is denied
+     */
+    Optional<Poll> poll();
+
+    /**
+     * Reads descriptions.
+     *
+     * @param nodes at least one id
+     * @return those that exist, by id
+     */
+    Map<UUID, Entry> read(Set<UUID> nodes);
+}

@@ -1,0 +1,107 @@
+package org.eeoutbox.relay.delivery.call;
+
+import java.util.Map;
+import java.util.Optional;
+import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.delivery.park.ConsumerParking;
+import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.delivery.peers.ChannelPeers;
+import org.eeoutbox.relay.delivery.peers.Peers;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.jspecify.annotations.Nullable;
+
+/** Parks one channel's events for the consumers and methods that only other nodes have. Thread-safe. */
+public final class PeerCopies {
+
+    private final ConsumerChannel channel;
+    private final LogLimiter limiter;
+    private volatile @Nullable Peers peers;
+
+    PeerCopies(ConsumerChannel channel, LogLimiter limiter) {
+        this.channel = channel;
+        this.limiter = limiter;
+    }
+
+    /** Sets the list of the other nodes. Without one, as in the test kit, the node is alone. */
+    public void use(Peers others) {
+        peers = others;
+    }
+
+    /** Decides which copies of an event this node has to park. Does not block. */
+    public ChannelPeers.Owed owed(Envelope event) {
+        Peers others = peers;
+        return (others == null ? ChannelPeers.NONE : others.running(channel.name())).owed(channel, event);
+    }
+
+    /** Why a copy must be left to another node, whose version of the consumer has a method for it. Does not block. */
+    public Optional<String> whyLeft(Recipient consumer, OutboxEvent copy) {
+        Peers others = peers;
+        ChannelPeers nodes = others == null ? ChannelPeers.NONE : others.runningOrStopping(channel.name());
+        if (!nodes.differ() || ReprocessRequest.isMarked(copy.message().headers())) {
+            return Optional.empty();
+        }
+        try {
+            Envelope event = channel.identify(ParkedCopy.restore(copy.message(), /* followsSkip= */ false));
+            return nodes.takesOnlyElsewhere(consumer.name(), channel, event)
+                    ? Optional.of("Only another node's version of the consumer takes it.")
+                    : Optional.empty();
+        } catch (RuntimeException unreadable) {
+            return Optional.empty(); // The copy's delivery will fail, and report the cause.
+        }
+    }
+
+    /**
+     * Stores the copies of an event.
+     *
+     * @param row from which they are made; null for a broker's message
+     * @return false if an operator has removed or changed the row
+     */
+    boolean park(ChannelPeers.Owed owed, Route route, @Nullable OutboxEvent row) {
+        return owed.takers().stream().allMatch(each -> parkCopy(each, ParkedCopy.METHOD, route, row))
+                && owed.bystanders().stream().allMatch(each -> parkCopy(each, ParkedCopy.TAKEN_BY, route, row));
+    }
+
+    /** An event that cannot be stored is only logged, so that it does not hold up this node's consumers. */
+    private boolean parkCopy(DescribedConsumer consumer, String purpose, Route route, @Nullable OutboxEvent row) {
+        String name = Parking.channel(channel.name(), consumer.name());
+        Route.Queue queue = queueToJoin(route, name);
+        try {
+            OutboxMessage copy =
+                    ParkedCopy.of(name, route.event(), queue.aggregate(), Map.entry(purpose, ParkedCopy.FOR_PEER));
+            return ConsumerParking.parkFor(
+                    consumer.inbox(), queue.store(), route.isScheduled() ? ParkedCopy.inTurn(copy) : copy, row);
+        } catch (OutboxMessageException e) {
+            ConsumerLog.NOT_PARKED_FOR_PEER.limited(
+                    limiter,
+                    name,
+                    null,
+                    channel.settings().nameOf(route.event()),
+                    channel.name(),
+                    consumer.name(),
+                    String.valueOf(e.getMessage()));
+            return true;
+        }
+    }
+
+    /** An event follows the copies that were parked while its tenant was unknown. */
+    private static Route.Queue queueToJoin(Route route, String parkingChannel) {
+        for (Route.Queue queue : route.queues()) {
+            var key = new AggregateKey(
+                    parkingChannel, queue.aggregate().type(), queue.aggregate().id());
+            if (!queue.equals(route.home()) && queue.store().parking().get().state(key) != Parking.State.EMPTY) {
+                return queue;
+            }
+        }
+        return route.home();
+    }
+}
