@@ -33,8 +33,8 @@ class DefaultSetTest {
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
-    void withoutTheKeyEveryDefaultIsThatOfRelease9() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/release-9/outbox-api.jar")
+    void withoutTheKeyEveryDefaultIsThatOfRelease10() throws Exception {
+        URL jar = Path.of("../../../compatibility/api/release-10/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();
@@ -157,8 +157,8 @@ class DefaultSetTest {
 
     @Test
     void anUnknownSetIsRefused() {
-        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "5")))
-                .hasMessageContainingAll("'outbox.defaults' is '5'", "from 1 to 4");
+        assertThatThrownBy(() -> values(Map.of("outbox.defaults", "6")))
+                .hasMessageContainingAll("'outbox.defaults' is '6'", "from 1 to 5");
     }
 
     private static Map<String, String> values(Map<String, String> settings) {
