@@ -11,7 +11,8 @@ enum Release {
     SEVENTH("d9af9800", 7),
     /** This and the later releases are recorded only with the data that is new in them. */
     EIGHTH("22c2b8da", 8),
-    NINTH("6c926498", 8);
+    NINTH("6c926498", 8),
+    TENTH("6c7e4910", 9);
 
     final String commit;
     final int schemaVersion;

@@ -97,6 +97,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What two nodes reported while a new consumer was catching up in order. */
+    static ReleasedData ofReports(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-reports.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;
