@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 9. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 10. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 @Tag("smoke")
@@ -33,7 +33,7 @@ class UpgradePagesIT {
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
-    private static final int NEWEST = 10;
+    private static final int NEWEST = 11;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
 
@@ -71,16 +71,37 @@ class UpgradePagesIT {
                 "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {9, NEWEST})
-    void everyBlockOfTheNewestPagesRuns(int release) throws IOException, SQLException {
+    @Test
+    void everyBlockOfTheNewestPageRuns() throws IOException, SQLException {
         assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
+        install("release-10", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "roles");
+        open("release-" + NEWEST + ".md");
+        UUID before = shop.fire("1", "{}");
+        shop.drain();
+        Answer oldTables = database.outboxctl(OPERATOR, "doctor");
+        assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
+
+        run(DBA);
+        UUID after = shop.fire("1", "{}");
+        shop.drain();
+        Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
+        assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
+        database.sql(DBA, roles());
+
+        assertThat(run(OPERATOR)).doesNotContain("some features need");
+        assertThat(shop.published()).containsExactly(before, after);
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 10})
+    void everyBlockOfThePagesOfReleases9And10Runs(int release) throws IOException, SQLException {
         // Release 9 has the same scripts as release 8.
         install("release-8", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "roles");
         open("release-" + release + ".md");
         UUID pending = shop.fire("1", "{}");
 
-        if (release == NEWEST) {
+        if (release == 10) {
             shop.drain();
             assertThat(database.outboxctl(OPERATOR, "doctor").exitCode())
                     .as("on the old tables")

@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.KafkaTopic;
@@ -154,30 +152,9 @@ class PublishedArtifactsIT {
                         .isDirectoryContaining("glob:**-javadoc.jar"));
     }
 
-    /** The jars of a release are larger than those of other builds, since each has the licence. */
-    @Test
-    void theTutorialsWarStaysUnderThreeAndAHalfMegabytes() throws Exception {
-        assertThat(Files.size(build(installed, pom -> pom))).isLessThan(3_500_000);
-    }
-
     @Test
     void theTutorialsWarGainsNoLibraryUnnoticed() throws Exception {
-        try (ZipFile war = new ZipFile(build(installed, pom -> pom).toFile())) {
-            assertThat(war.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".jar")))
-                    .map(jar -> jar.replaceAll("^WEB-INF/lib/|-\\d.*", ""))
-                    .containsExactlyInAnyOrder(
-                            "outbox-api",
-                            "outbox-ejb-relay",
-                            "outbox-hibernate",
-                            "outbox-jpa",
-                            "outbox-jpa-mapping",
-                            "outbox-starter-local",
-                            "microprofile-reactive-messaging-api",
-                            "microprofile-reactive-streams-operators-api",
-                            "microprofile-reactive-streams-operators-core",
-                            "reactive-streams",
-                            "uuid-creator");
-        }
+        GettingStarted.assertLibrariesOfLocalStarter(build(installed, pom -> pom));
     }
 
     @Test

@@ -37,31 +37,31 @@ class ReleasedWarIT {
 
     enum Defaults {
         OWN,
-        SET_4
+        SET_5
     }
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** Release 9's examples logged no warning on that release. */
+    /** Release 10's examples logged no warning on that release. */
     @Nested
-    class Release9 {
+    class Release10 {
         @ParameterizedTest
         @EnumSource
         void anOrderIsPublishedAndBilled(Defaults defaults) throws Exception {
-            assertNoWarning(billAnOrder("release-9", defaults));
+            assertNoWarning(billAnOrder("release-10", defaults));
         }
 
         @ParameterizedTest
         @EnumSource
         void theQuickstartDelivers(Defaults defaults) throws Exception {
-            assertNoWarning(runTheQuickstart("release-9", defaults));
+            assertNoWarning(runTheQuickstart("release-10", defaults));
         }
 
         @ParameterizedTest
         @EnumSource
         void eachTenantGetsItsOwnInvoice(Defaults defaults) throws Exception {
-            assertNoWarning(billTwoTenants("release-9", defaults));
+            assertNoWarning(billTwoTenants("release-10", defaults));
         }
 
         private static void assertNoWarning(List<String> log) {
@@ -74,7 +74,7 @@ class ReleasedWarIT {
 
     /** Release 7 has the classes and configuration of release 6. */
     @ParameterizedTest
-    @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8"})
+    @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8", "release-9"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
         billAnOrder(release, Defaults.OWN);
     }
@@ -106,7 +106,7 @@ class ReleasedWarIT {
 
     /** Releases 3 to 7 have the classes and configuration of release 2. */
     @ParameterizedTest
-    @ValueSource(strings = {"release-2", "release-8"})
+    @ValueSource(strings = {"release-2", "release-8", "release-9"})
     void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
         runTheQuickstart(release, Defaults.OWN);
     }
@@ -129,7 +129,7 @@ class ReleasedWarIT {
 
     /** Releases 6 and 7 have the classes and configuration of release 5. */
     @ParameterizedTest
-    @ValueSource(strings = {"release-4", "release-5", "release-8"})
+    @ValueSource(strings = {"release-4", "release-5", "release-8", "release-9"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
         billTwoTenants(release, Defaults.OWN);
     }
@@ -166,12 +166,12 @@ class ReleasedWarIT {
         String folder = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
         War war = War.copy(
                 GettingStarted.CHECKOUT.resolve("compatibility/apps/" + folder + "/" + name + ".war"), directory);
-        if (defaults == Defaults.SET_4) {
+        if (defaults == Defaults.SET_5) {
             try (FileSystem files = FileSystems.newFileSystem(war.path())) {
                 Path config = files.getPath("WEB-INF/classes", GettingStarted.CONFIG);
                 String own = Files.readString(config);
-                assertThat(own).containsOnlyOnce("outbox.defaults=3");
-                Files.writeString(config, own.replace("outbox.defaults=3", "outbox.defaults=4"));
+                assertThat(own).containsOnlyOnce("outbox.defaults=4");
+                Files.writeString(config, own.replace("outbox.defaults=4", "outbox.defaults=5"));
             }
         }
         return war;

@@ -1,9 +1,10 @@
 package org.eeoutbox.tests.releases;
 
+import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Runs {@link RollingUpgrade} for each release since the third. */
+/** Runs {@link RollingUpgrade} for each release since the third, and {@link UpgradeAndRollback} since the ninth. */
 class RollingUpgradeIT {
 
     @Nested
@@ -49,10 +50,38 @@ class RollingUpgradeIT {
     }
 
     @Nested
-    @Tag("smoke")
     class FromTheNinthRelease extends RollingUpgrade {
         FromTheNinthRelease() {
             super("6c926498", 8);
+        }
+    }
+
+    @Nested
+    @Tag("smoke")
+    class FromTheTenthRelease extends RollingUpgrade {
+        FromTheTenthRelease() {
+            super("6c7e4910", 9);
+        }
+    }
+
+    @Nested
+    class FromTheNinthReleaseAndBack extends UpgradeAndRollback {
+        FromTheNinthReleaseAndBack() {
+            super("6c926498", List.of("", "running unreported", "running", "running unreported", "unreported stopped"));
+        }
+    }
+
+    @Nested
+    class FromTheTenthReleaseAndBack extends UpgradeAndRollback {
+        FromTheTenthReleaseAndBack() {
+            super(
+                    "6c7e4910",
+                    List.of(
+                            "running",
+                            "running running",
+                            "running stopped",
+                            "running running stopped",
+                            "running stopped stopped"));
         }
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuarkusReleasedExampleIT {
 
     @ParameterizedTest
-    @CsvSource({"release-7, 1", "release-8, 3"})
+    @CsvSource({"release-7, 1", "release-8, 3", "release-9, 3"})
     void anOrderIsBilled(String release, int tests) throws IOException {
         Path example = Checkout.root().resolve("compatibility/apps/" + release + "/quarkus");
 
@@ -23,13 +23,14 @@ class QuarkusReleasedExampleIT {
                 .contains("Tests run: " + tests + ", Failures: 0, Errors: 0");
     }
 
-    /** Set 3 is the example's own. */
+    /** Set 4 is the example's own. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void theExampleOfRelease9LogsNoWarning(int defaults) throws IOException {
+    @ValueSource(ints = {4, 5})
+    void theExampleOfRelease10LogsNoWarning(int defaults) throws IOException {
         String config = "src/main/resources/application.properties";
-        QuarkusProject project = QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-9/quarkus"));
-        project.replace(config, "outbox.defaults=3", "outbox.defaults=" + defaults);
+        QuarkusProject project =
+                QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-10/quarkus"));
+        project.replace(config, "outbox.defaults=4", "outbox.defaults=" + defaults);
         assertThat(project.directory().resolve(config)).content().contains("outbox.defaults=" + defaults);
 
         String output = project.maven("verify");

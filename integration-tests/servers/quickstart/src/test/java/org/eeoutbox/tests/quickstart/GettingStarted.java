@@ -1,11 +1,15 @@
 package org.eeoutbox.tests.quickstart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.eeoutbox.lab.Checkout;
 import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.Markdown.Sample;
@@ -63,5 +67,25 @@ public final class GettingStarted {
 
     public static String page() throws IOException {
         return Files.readString(CHECKOUT.resolve("docs/guide/01-getting-started.md"));
+    }
+
+    /** Notices an accidental dependency, which every application would get. */
+    public static void assertLibrariesOfLocalStarter(Path file) throws IOException {
+        try (ZipFile war = new ZipFile(file.toFile())) {
+            assertThat(war.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".jar")))
+                    .map(jar -> jar.replaceAll("^WEB-INF/lib/|-\\d.*", ""))
+                    .containsExactlyInAnyOrder(
+                            "outbox-api",
+                            "outbox-ejb-relay",
+                            "outbox-hibernate",
+                            "outbox-jpa",
+                            "outbox-jpa-mapping",
+                            "outbox-starter-local",
+                            "microprofile-reactive-messaging-api",
+                            "microprofile-reactive-streams-operators-api",
+                            "microprofile-reactive-streams-operators-core",
+                            "reactive-streams",
+                            "uuid-creator");
+        }
     }
 }

@@ -1,9 +1,6 @@
 package org.eeoutbox.tests.quickstart;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,12 +14,8 @@ class QuickstartIT {
         ShopClient.assertDeliversOnPayara(GettingStarted.LOCAL_WAR, directory);
     }
 
-    /** The limit is there to notice an accidental dependency. Raise it when our own code outgrows it. */
     @Test
-    void theWarIsUnderThreeAndAHalfMegabytes() throws IOException {
-        assertThat(Files.size(GettingStarted.LOCAL_WAR)).isLessThan(3_500_000);
-        assertThat(GettingStarted.LOCAL_WAR.resolveSibling("shop/WEB-INF/lib"))
-                .isDirectoryContaining("glob:**/outbox-starter-local-*.jar")
-                .isDirectoryNotContaining("glob:**/*{smallrye,mutiny,vertx,netty,kafka}*.jar");
+    void theWarGainsNoLibraryUnnoticed() throws IOException {
+        GettingStarted.assertLibrariesOfLocalStarter(GettingStarted.LOCAL_WAR);
     }
 }
