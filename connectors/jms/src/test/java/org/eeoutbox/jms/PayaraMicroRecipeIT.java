@@ -111,7 +111,7 @@ class PayaraMicroRecipeIT {
                 .withLibrary(Classpath.jar(JmsConnector.class.getName()))
                 .withLibrary(Classpath.connectorSupport())
                 .withResource(
-                        "META-INF/microprofile-config.properties", "outbox.defaults=4\noutbox.schema=create\n" + keys);
+                        "META-INF/microprofile-config.properties", "outbox.defaults=5\noutbox.schema=create\n" + keys);
     }
 
     private static void redeploy(PayaraMicro server, War war) throws Exception {

@@ -151,7 +151,7 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitOutput(INVOICES, "\"total\":42");
-        awaitLog("OUTBOX-395 Using outbox.defaults=4");
+        awaitLog("OUTBOX-395 Using outbox.defaults=5");
         page.next("MySQL"); // ProductionPath runs it.
     }
 

@@ -64,7 +64,7 @@ class SafeDefaultsIT {
     }
 
     private static void addKeyWithABacklog(Installation shop) throws Exception {
-        assertThat(shop.settings).contains("outbox.defaults=4");
+        assertThat(shop.settings).contains("outbox.defaults=5");
         shop.start(shop.settings.replaceAll("(?m)^(outbox\\.defaults|.*group\\.id)=.*$", ""));
         shop.order(1, 10);
         shop.awaitParcels(10);
@@ -78,7 +78,7 @@ class SafeDefaultsIT {
         shop.sql("DELETE FROM outage");
         shop.start(shop.settings);
         shop.awaitParcels(20);
-        assertThat(Files.readString(shop.server.log())).contains("OUTBOX-395 Using outbox.defaults=4.");
+        assertThat(Files.readString(shop.server.log())).contains("OUTBOX-395 Using outbox.defaults=5.");
     }
 
     /** Ends the delays between the attempts that the outage has spared it. */
