@@ -31,6 +31,16 @@ import org.eeoutbox.jpa.store.Headers;
  */
 public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggregate) {
 
+    /**
+     * The rows that may belong to a queue, each as a table and a WHERE clause. Only their headers show whether they do.
+     *
+     * <p>Release 9 continued after every request that it quarantined, and did not mark it as skipped. So a quarantined
+     * request counts only if it has the newer format.
+     */
+    public static final List<String> CANDIDATES = List.of(
+            "outbox_waiting WHERE " + EventTable.IS_REQUEST,
+            "outbox_quarantine WHERE format = " + ReprocessRequest.CATCH_UP_FORMAT);
+
     private static final Duration POSTPONEMENT = Duration.ofSeconds(30);
     private static final int PAGE = 100;
 
@@ -64,9 +74,10 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
     private List<Request> read(long after, long before) throws SQLException {
         String order = " ORDER BY position" + sql.syntax().limit(PAGE);
         List<Fragment> selects = new ArrayList<>();
-        for (String table : List.of("outbox_waiting", "outbox_quarantine")) {
-            selects.add(Fragment.of("SELECT id, position, headers FROM " + table)
-                    .where(requests().and("position > ? AND position < ?", after, before))
+        for (String rows : CANDIDATES) {
+            selects.add(Fragment.of("SELECT id, position, headers FROM " + rows)
+                    .and(aggregate.in(channel))
+                    .and("position > ? AND position < ?", after, before)
                     .append(order)
                     .parenthesized());
         }
@@ -96,8 +107,15 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
                 .and("available_at > CURRENT_TIMESTAMP AND (error_kind IS NULL OR error_kind = 'newer-format')"));
     }
 
-    /** Lets the aggregate continue without a waiting request that is about to be quarantined. */
-    void skip(Row request) throws SQLException {
+    /** Records whether the aggregate waits for a request that is about to be quarantined, or continues without it. */
+    void beforeQuarantine(Row request, boolean hold) throws SQLException {
+        if (hold) {
+            sql.update(
+                    "UPDATE outbox_waiting SET format = ? WHERE id = ?",
+                    ReprocessRequest.CATCH_UP_FORMAT,
+                    request.event().id());
+            return;
+        }
         Map<String, String> headers =
                 ReprocessRequest.skipped(request.event().message().headers());
         sql.update(

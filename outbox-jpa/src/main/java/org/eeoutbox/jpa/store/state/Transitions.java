@@ -202,8 +202,8 @@ public final class Transitions {
         if (row.isOrdered() && blocked.isHeldByAnother(row)) {
             return;
         }
-        if (CatchUpQueue.includes(row) && failed.retryAfter().isEmpty() && !failed.hold()) {
-            new CatchUpQueue(sql, shard.channel(), row.aggregate()).skip(row);
+        if (CatchUpQueue.includes(row) && failed.retryAfter().isEmpty()) {
+            new CatchUpQueue(sql, shard.channel(), row.aggregate()).beforeQuarantine(row, failed.hold());
         }
         if (moveFailed(failed, row) && row.isOrdered() && !blocked.hasSkippedLater(row)) {
             boolean held = failed.retryAfter().isPresent() || failed.hold();

@@ -217,6 +217,36 @@ abstract class CatchUpContract extends Releases {
     }
 
     @Test
+    void aRequestThatRelease9HasQuarantinedBlocksNothing() throws SQLException {
+        settings.put("outbox.channel.orders.on-quarantine", "skip");
+        miss(history("a"));
+        Release next = deployLedger();
+        quarantineDuringCatchUp("a1");
+        awaitDrained();
+        database.execute("UPDATE outbox_quarantine SET format = 2, headers = REPLACE(headers, '\"skip\"', '\"true\"')");
+
+        failOnce("a4");
+        next.fire(List.of(new Shop.Placed("a", 4)));
+
+        assertThat(ledger()).containsExactly("a2", "a3", "a4");
+    }
+
+    @Test
+    void aRequestOfRelease9BlocksItsAggregateIfThisReleaseQuarantinesIt() throws SQLException {
+        miss(history("a"));
+        stop(deployLedger());
+        catchUp("ledger");
+        database.execute("UPDATE outbox_waiting SET format = 2");
+        FAILURES.put("a1", new PermanentFailureException("The entry is wrong."));
+
+        deploy(shop(Ledger.class));
+        awaitRequestsSettled();
+        operations().republish(quarantined(), Deployed.WHY);
+
+        assertThat(ledger()).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
     void anUnorderedEventBlocksNothing() throws SQLException {
         OutboxMessage unordered = OutboxMessage.about("order", "a")
                 .channel("orders")
@@ -401,6 +431,10 @@ abstract class CatchUpContract extends Releases {
     private void quarantineDuringCatchUp(String entry) {
         FAILURES.put(entry, new PermanentFailureException("The entry is wrong."));
         catchUp("ledger");
+        awaitRequestsSettled();
+    }
+
+    private void awaitRequestsSettled() {
         Deployed.eventually(() -> database.strings(
                         "SELECT channel FROM outbox_waiting WHERE available_at <= CURRENT_TIMESTAMP OR error_kind IS NOT NULL")
                 .isEmpty());
