@@ -48,7 +48,7 @@ public interface Parking {
         EMPTY,
         /** The queue of parked copies is short, and the relay is delivering it. */
         DRAINING,
-        /** The queue of parked copies is long, blocked or paused, so it will not be empty soon. */
+        /** The queue of parked copies is long, blocked, paused or behind a catch-up, so it will not be empty soon. */
         HELD
     }
 
@@ -127,6 +127,15 @@ public interface Parking {
      * @return whether the request for an earlier, missed event of its aggregate is waiting or quarantined
      */
     boolean followsMissed(OutboxEvent copy);
+
+    /**
+     * Finds out whether a new event has to be parked behind a catch-up.
+     *
+     * @param aggregate the aggregate, on the consumer's parking channel
+     * @param event one of its events
+     * @return whether the request for an earlier, missed event is waiting or quarantined
+     */
+    boolean hasEarlierMissed(AggregateKey aggregate, EventOrder event);
 
     /**
      * Parks a copy of an event and commits, unless the copy exists already. An ordered copy goes behind its aggregate's

@@ -151,6 +151,15 @@ public final class JdbcParking implements Parking {
     }
 
     @Override
+    public boolean hasEarlierMissed(AggregateKey key, EventOrder event) {
+        Position own = event.position().orElse(null);
+        return own != null
+                && read(sql -> queue(sql, key).firstMissed())
+                        .filter(first -> first < own.sequence())
+                        .isPresent();
+    }
+
+    @Override
     public boolean hasCopies(String channel) {
         return read(sql -> sql.exists(Fragment.unionAll(UnpublishedEvents.TABLES.stream()
                 .map(table -> Fragment.of("SELECT 1 FROM " + table + " WHERE channel = ?", channel)

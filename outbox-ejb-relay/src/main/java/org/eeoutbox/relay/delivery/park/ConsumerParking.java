@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An event may overtake the queue in two cases. One is the redelivery of an event that is older than the queue,
  * whose effect would otherwise come last. The other, with {@code order=reject}, is an event that the queue may be
  * waiting for. The inbox then keeps the order, and such an event is parked outside the queue if it fails.
+ * No event overtakes an earlier one that a catch-up has yet to deliver.
  *
  * <p>While the relay is delivering the last few copies, a new event waits for up to a second instead of being parked,
  * so that a busy aggregate returns to direct delivery. If an operator discards, skips, repairs or erases a local event
@@ -150,11 +151,15 @@ public final class ConsumerParking {
             if (parked) {
                 return Optional.of(CallVerdict.DONE);
             }
+            if (parking.hasEarlierMissed(key, order)) {
+                return Optional.of(CallVerdict.NotCalled.QUEUE_IS_BLOCKED);
+            }
             expectFirst(route, parking.first(key, MAX_COMPARED), order);
             return Optional.empty();
         }
         // The first copy decides for nearly all events, so the whole queue is rarely read.
         if (arrivedBefore(order, parking.first(key, 1))
+                && !parking.hasEarlierMissed(key, order)
                 && arrivedBefore(order, parking.first(key, MAX_COMPARED))
                 && !isNewToInbox(route, order)) {
             return Optional.empty();

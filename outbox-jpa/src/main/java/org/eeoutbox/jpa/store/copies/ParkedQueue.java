@@ -6,14 +6,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.operations.AggregateKey;
 
 /**
@@ -50,7 +55,7 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
 
     /**
      * Reads whether the aggregate has parked copies, and whether they are about to drain. An aggregate with ordered
-     * events in outbox_waiting is always blocked, so that table need not be read.
+     * events in outbox_waiting is always blocked. An unfinished {@link CatchUpQueue} holds the queue, even an empty one.
      */
     public Parking.State state() throws SQLException {
         // An aggregate with parked copies has a sequence counter, unless that was deleted, which first raises the
@@ -58,12 +63,12 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         Fragment counter = Fragment.of("SELECT 'parked' FROM outbox_aggregate").where(aggregate());
         Fragment floor =
                 Fragment.of("SELECT 'parked' FROM outbox_schema WHERE version < 0 AND applied_at > ?", Instant.EPOCH);
-        List<String> rows = sql.strings(Fragment.unionAll(List.of(held(), counter, floor)));
+        // Requests have no counter. Selecting only them here would scan a blocked aggregate's whole queue.
+        Fragment waiting = ifAny("parked", Fragment.of("outbox_waiting").where(aggregate()));
+        Fragment quarantined = ifAny("parked", quarantined());
+        List<String> rows = sql.strings(Fragment.unionAll(List.of(held(), counter, floor, waiting, quarantined)));
         if (rows.contains("parked") && !rows.contains("held")) {
-            Fragment pending = Fragment.of("SELECT 'pending' FROM ")
-                    .append(pending(isIndexed(), ORDERED))
-                    .append(sql.syntax().limit(MAX_DRAINING + 1));
-            rows = sql.strings(Fragment.unionAll(List.of(held(), pending.parenthesized())));
+            rows = readUnblocked();
         }
         if (rows.isEmpty()) {
             return Parking.State.EMPTY;
@@ -72,6 +77,38 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return rows.contains("held") || rows.size() > MAX_DRAINING || sql.exists(paused, key.channel())
                 ? Parking.State.HELD
                 : Parking.State.DRAINING;
+    }
+
+    /** Returns "pending" for each of the first copies, and "held" for a catch-up or for a block that has just begun. */
+    private List<String> readUnblocked() throws SQLException {
+        Fragment pending = Fragment.of("SELECT 'pending' FROM ")
+                .append(pending(isIndexed(), ORDERED))
+                .append(sql.syntax().limit(MAX_DRAINING + 1));
+        List<Fragment> selects = new ArrayList<>(List.of(held(), pending.parenthesized()));
+        for (String requests : CatchUpQueue.CANDIDATES) {
+            selects.add(ifAny("request", Fragment.of(requests).and(aggregate())));
+        }
+        List<String> rows = new ArrayList<>(sql.strings(Fragment.unionAll(selects)));
+        if (rows.removeIf("request"::equals) && firstMissed().isPresent()) {
+            rows.add("held");
+        }
+        return rows;
+    }
+
+    /** Selects a label if there is such a row. The ORDER BY makes the planner use the index by aggregate. */
+    private Fragment ifAny(String label, Fragment rows) {
+        return Fragment.of("SELECT '" + label + "' FROM ")
+                .append(rows)
+                .append(" ORDER BY position" + sql.syntax().limit(1))
+                .parenthesized();
+    }
+
+    /** Returns the sequence of the first event that a catch-up has yet to deliver for the aggregate. */
+    public Optional<Long> firstMissed() throws SQLException {
+        return new CatchUpQueue(sql, key.channel(), new BlockedAggregates.Key(key.type(), key.id()))
+                .firstBefore(Long.MAX_VALUE, Set.of())
+                .flatMap(first -> ReprocessRequest.sequence(first.headers()))
+                .map(Long::valueOf);
     }
 
     /**

@@ -2,15 +2,19 @@ package org.eeoutbox.jpa.store.copies;
 
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 
 /**
  * Finds which of many aggregates of one type may have parked copies for a consumer. This is the bulk form of {@link
@@ -28,43 +32,78 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     private static final int MAX_ROWS = 1_000;
 
     /**
-     * Selects a row if the sequence floor has ever been raised. Until then, every aggregate with parked copies has a
+     * Has a row if the sequence floor has ever been raised. Until then, every aggregate with parked copies has a
      * counter in outbox_aggregate.
      */
-    private static final String FLOOR = "SELECT '' FROM outbox_schema WHERE version < 0 AND applied_at > ?";
+    private static final String FLOOR = "outbox_schema WHERE version < 0 AND applied_at > ?";
+
+    /** Makes the planner use the index by aggregate, also while the table is empty. */
+    private static final String BY_AGGREGATE = " ORDER BY aggregateid";
 
     /**
-     * The value that {@link #FLOOR} selects, meaning that any aggregate may have parked copies. No aggregate has this
-     * id.
-     */
-    private static final String ANY = "";
-
-    /**
-     * Whether a parking channel may have any copies. This is far cheaper than a query by ids, and enough for a consumer
-     * that has never failed. MIN always uses the primary key.
+     * Whether a parking channel may have any copies or requests. This is far cheaper than a query by ids, and enough for a consumer
+     * that has never failed. MIN always uses an index.
      */
     public static boolean mayExistOn(Sql sql, String channel) throws SQLException {
-        return sql
-                .strings(
-                        "SELECT MIN(aggregatetype) FROM outbox_aggregate WHERE channel = ? UNION ALL " + FLOOR,
-                        channel,
-                        Instant.EPOCH)
-                .stream()
-                .anyMatch(Objects::nonNull);
+        List<Fragment> selects = new ArrayList<>();
+        for (String table : List.of("outbox_aggregate", "outbox_waiting", "outbox_quarantine")) {
+            selects.add(Fragment.of("SELECT MIN(aggregatetype) FROM " + table + " WHERE channel = ?", channel));
+        }
+        selects.add(Fragment.of("SELECT '' FROM " + FLOOR, Instant.EPOCH));
+        return sql.strings(Fragment.unionAll(selects)).stream().anyMatch(Objects::nonNull);
     }
 
-    /** Returns the ids of the aggregates that have parked copies, possibly with false positives. */
+    /** Returns the ids of the aggregates that have parked copies or a catch-up, possibly with false positives. */
     public Set<String> mayExist(Collection<String> ids) throws SQLException {
-        Set<String> parked = new HashSet<>(strings(
-                held(ids), select("outbox_aggregate WHERE channel = ?", ids), Fragment.of(FLOOR, Instant.EPOCH)));
-        Set<String> candidates = parked.contains(ANY) ? Set.copyOf(ids) : parked;
-        if (candidates.isEmpty()) {
-            return candidates;
+        Map<String, Set<String>> signs = readSigns(ids);
+        Set<String> found = new HashSet<>(signs.getOrDefault("held", Set.of()));
+        Set<String> counted = signs.containsKey("floor") ? Set.copyOf(ids) : signs.getOrDefault("counter", Set.of());
+        // A blocked aggregate's queue may be long, and is not searched for requests.
+        List<String> unblocked = ids.stream().filter(id -> !found.contains(id)).toList();
+        List<Fragment> selects = new ArrayList<>();
+        if (!counted.isEmpty()) {
+            selects.add(held(counted));
+            selects.add(limited(
+                    select("pending", "outbox_event WHERE sequence IS NOT NULL AND " + path(counted), counted),
+                    MAX_ROWS));
         }
-        Fragment pending = select("outbox_event WHERE sequence IS NOT NULL AND " + path(candidates), candidates);
-        List<String> rows = strings(
-                held(candidates), pending.append(sql.syntax().limit(MAX_ROWS)).parenthesized());
-        return rows.size() < MAX_ROWS ? Set.copyOf(rows) : candidates;
+        boolean mayHaveRequests = signs.containsKey("stored") && !unblocked.isEmpty();
+        if (mayHaveRequests) {
+            for (String requests : CatchUpQueue.CANDIDATES) {
+                selects.add(limited(
+                        select("request", requests + " AND channel = ?", unblocked)
+                                .append(BY_AGGREGATE),
+                        MAX_ROWS));
+            }
+        }
+        if (!selects.isEmpty()) {
+            List<String> rows = sql.strings(Fragment.unionAll(selects));
+            found.addAll(rows);
+            if (rows.size() >= MAX_ROWS) {
+                found.addAll(mayHaveRequests ? ids : counted);
+            }
+        }
+        return found;
+    }
+
+    /** Reads the cheap signs of a queue, as aggregate ids by label. "floor" and "stored" may concern any aggregate. */
+    private Map<String, Set<String>> readSigns(Collection<String> ids) throws SQLException {
+        List<Fragment> selects = new ArrayList<>(List.of(
+                held(ids),
+                select("counter", "outbox_aggregate WHERE channel = ?", ids),
+                Fragment.of("SELECT '', 'floor' FROM " + FLOOR, Instant.EPOCH)));
+        for (String table : List.of("outbox_waiting", "outbox_quarantine")) {
+            selects.add(
+                    limited(select("stored", table + " WHERE channel = ?", ids).append(BY_AGGREGATE), 1));
+        }
+        Map<String, Set<String>> signs = new HashMap<>();
+        Fragment query = Fragment.unionAll(selects);
+        sql.forEach(
+                row -> signs.computeIfAbsent(row.getString(2), label -> new HashSet<>())
+                        .add(row.getString(1)),
+                query.text(),
+                query.parameters());
+        return signs;
     }
 
     private String path(Set<String> ids) throws SQLException {
@@ -79,21 +118,21 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     }
 
     private Fragment held(Collection<String> ids) {
-        return select("outbox_blocked WHERE held = " + sql.syntax().literal(true) + " AND channel = ?", ids);
+        return select("held", "outbox_blocked WHERE held = " + sql.syntax().literal(true) + " AND channel = ?", ids);
     }
 
     /**
-     * Builds a query for the given aggregate ids.
+     * Builds a query for the given aggregate ids, which selects each row's aggregate id and a label.
      *
      * @param rows a table and a WHERE clause whose only parameter is the channel
      */
-    private Fragment select(String rows, Collection<String> ids) {
-        return Fragment.of("SELECT aggregateid FROM " + rows, channel)
+    private Fragment select(String label, String rows, Collection<String> ids) {
+        return Fragment.of("SELECT aggregateid, '" + label + "' FROM " + rows, channel)
                 .and("aggregatetype = ?", type)
                 .and(Fragment.in("aggregateid", ids));
     }
 
-    private List<String> strings(Fragment... queries) throws SQLException {
-        return sql.strings(Fragment.unionAll(List.of(queries)));
+    private Fragment limited(Fragment query, int rows) {
+        return query.append(sql.syntax().limit(rows)).parenthesized();
     }
 }

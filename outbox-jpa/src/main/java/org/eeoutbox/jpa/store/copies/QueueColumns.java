@@ -12,6 +12,7 @@ import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.store.state.CatchUpQueue;
 
 /**
  * Adds a column to one channel's claims for each consumer that parks: whether the event's aggregate has no {@link ParkedQueue}.
@@ -50,13 +51,25 @@ public final class QueueColumns {
      * Returns the SQL condition that the aggregate of row {@code e} has no parked copies. The range and the ORDER BY
      * keep the planner from using outbox_blocked_shard, which seems as cheap while the table is empty.
      */
-    private static String isEmpty(Syntax syntax) {
-        return "((SELECT 1 FROM outbox_blocked x WHERE held = " + syntax.literal(true) + " AND channel = ?"
+    private static String hasNoCopies(Syntax syntax) {
+        return "(SELECT 1 FROM outbox_blocked x WHERE held = " + syntax.literal(true) + " AND channel = ?"
                 + " AND aggregatetype = e.aggregatetype AND aggregateid >= e.aggregateid AND aggregateid <= e.aggregateid"
                 + " ORDER BY aggregateid" + syntax.limit(1) + ") IS NULL AND (SELECT 1 FROM outbox_event x WHERE "
                 + ParkedQueue.BY_INDEX
                 + " AND aggregatetype = e.aggregatetype AND aggregateid = e.aggregateid AND sequence IS NOT NULL"
-                + syntax.limit(1) + ") IS NULL)";
+                + syntax.limit(1) + ") IS NULL";
+    }
+
+    /** Returns the SQL condition that the aggregate of row {@code e} has neither parked copies nor a catch-up. */
+    private static Fragment isEmpty(Syntax syntax, String channel) {
+        Fragment empty = Fragment.of(hasNoCopies(syntax), channel, channel);
+        for (String requests : CatchUpQueue.CANDIDATES) {
+            empty = empty.and(
+                    "(SELECT 1 FROM " + requests + " AND channel = ? AND aggregatetype = e.aggregatetype"
+                            + " AND aggregateid = e.aggregateid ORDER BY position" + syntax.limit(1) + ") IS NULL",
+                    channel);
+        }
+        return empty.parenthesized();
     }
 
     /** The parking channels for which one claim statement has an extra column. */
@@ -74,7 +87,9 @@ public final class QueueColumns {
         public Fragment columns() {
             Fragment columns = Fragment.EMPTY;
             for (int i = 0; i < channels.size(); i++) {
-                columns = columns.append(", " + isEmpty(syntax) + " AS " + NAME + i, channels.get(i), channels.get(i));
+                columns = columns.append(", ")
+                        .append(isEmpty(syntax, channels.get(i)))
+                        .append(" AS " + NAME + i);
             }
             return columns;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
+import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.BulkOutcome;
@@ -27,6 +29,7 @@ import org.eeoutbox.tests.reprocess.Deployed.Source;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -297,6 +300,73 @@ abstract class CatchUpContract extends Releases {
         operations().resume("orders", Deployed.WHY);
 
         assertThat(ledger()).containsExactly("a1", "a2", "a3", "a4");
+    }
+
+    /** The request of "a" is quarantined, and that of "b" waits for its retry. */
+    @ParameterizedTest
+    @Tag("guard")
+    @CsvSource({"LOCAL, 1", "LOCAL, 10", "LOOPBACK, 1", "LOOPBACK, 10"})
+    void newEventsFollowTheMissedOnesWithoutAPause(Source source, String batchSize) throws SQLException {
+        useBroker(source);
+        settings.put("outbox.consumer.orders.batch-size", batchSize);
+        miss(List.of(new Shop.Placed("a", 1), new Shop.Placed("b", 1)));
+        settings.put("outbox.defaults", "5");
+        Release next = deployLedger();
+        // From its second claim on, PostgreSQL reads the queues together with the events.
+        next.fire(List.of(new Shop.Placed("c", 1)));
+        awaitDrained();
+        FAILURES.put("a1", new PermanentFailureException("The entry is wrong."));
+        FAILURES.put("b1", new RetryAfterException("The ledger is closed.", Duration.ofMinutes(30)));
+        catchUp("ledger");
+        Deployed.eventually(() -> database.strings("SELECT channel FROM outbox_quarantine UNION ALL"
+                                + " SELECT channel FROM outbox_waiting WHERE error_kind = 'retry-after'")
+                        .size()
+                == 2);
+
+        next.fire(Stream.of("a", "b", "c")
+                .flatMap(order -> Stream.of(new Shop.Placed(order, 2), new Shop.Placed(order, 3)))
+                .toList());
+        Deployed.eventually(() -> database.strings("SELECT type FROM outbox_published WHERE channel = 'orders'")
+                        .size()
+                == 9);
+
+        assertThat(ledgerSoFar()).containsExactly("c1", "c2", "c3");
+        operations().republish(quarantined(), Deployed.WHY);
+        database.execute("UPDATE outbox_waiting SET available_at = occurred_at WHERE format = 3");
+        assertThat(ledger()).hasSize(9).containsSubsequence("a1", "a2", "a3").containsSubsequence("b1", "b2", "b3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"warn", "reject"})
+    void aRedeliveredEventDoesNotOvertakeAnEarlierMissedOne(String order) throws SQLException {
+        useBroker(Source.LOOPBACK);
+        Release publisher = miss(history("a"));
+        settings.put("outbox.inbox.ledger.order", order);
+        Release next = deployLedger();
+        quarantineDuringCatchUp("a1");
+        next.fire(List.of(new Shop.Placed("a", 4)));
+        Deployed.eventually(
+                () -> database.strings("SELECT type FROM outbox_published").size() == 4);
+
+        Envelope third = Envelope.of(publisher.node().sentToBroker.get(2), Node.SOURCE);
+        Deployed.eventually(next.node().receive(third)::isDone);
+
+        assertThat(ledgerSoFar()).isEmpty();
+        operations().republish(quarantined(), Deployed.WHY);
+        assertThat(ledger()).containsExactly("a1", "a2", "a3", "a4");
+    }
+
+    @Test
+    void aSkippedRequestHoldsNoNewEventBack() throws SQLException {
+        settings.put("outbox.channel.orders.on-quarantine", "skip");
+        miss(List.of(new Shop.Placed("a", 1)));
+        Release next = deployLedger();
+        quarantineDuringCatchUp("a1");
+
+        next.fire(List.of(new Shop.Placed("a", 2)));
+
+        assertThat(ledger()).containsExactly("a2");
+        assertThat(database.strings("SELECT channel FROM outbox_published")).containsOnly("orders");
     }
 
     @Test

@@ -3,8 +3,10 @@ package org.eeoutbox.tests.reprocess;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MySql;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 
 @NullMarked
+@Tag("guards-only")
 class MySqlCatchUpIT extends CatchUpContract {
     @Override
     DatabaseServer startServer() {

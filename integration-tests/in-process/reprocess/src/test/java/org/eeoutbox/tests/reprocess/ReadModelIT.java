@@ -70,9 +70,6 @@ class ReadModelIT extends Releases {
         deploy(Shop.Placed.class, Shop.Shipping.class, RenamedTotals.class);
         stop(old);
         paste(steps.get(1));
-        Deployed.eventually(
-                () -> database.strings("SELECT channel FROM outbox_waiting").isEmpty());
-        assertThat(totals()).containsExactly("totals 1", "totals 2");
         paste(steps.get(2));
 
         assertThat(effects("shipping")).hasSize(3);
