@@ -314,4 +314,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!--
+        Always active in Maven, where a declared kafka-clients would otherwise bring a nearer lz4 than
+        outbox-lz4-alignment does. Gradle ignores a profile that a JDK activates, and so can still pin an older client.
+      -->
+      <id>patched-lz4</id>
+      <activation>
+        <jdk>[1.8,)</jdk>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>at.yawk.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+          <version>${lz4.version}</version>
+          <scope>runtime</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

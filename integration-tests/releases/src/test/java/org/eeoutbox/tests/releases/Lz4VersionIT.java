@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.eeoutbox.lab.Checkout;
 import org.eeoutbox.lab.Command;
@@ -51,21 +52,35 @@ class Lz4VersionIT {
     @ParameterizedTest
     @ValueSource(strings = {"outbox-starter", "outbox-starter-payara", "outbox-kafka"})
     void mavenGetsThePatchedVersion(String module) throws IOException {
+        assertThat(lz4OfMaven(module, "")).containsExactly(patched);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outbox-kafka", "outbox-smallrye"})
+    void mavenKeepsThePatchedVersionBesideADeclaredClient(String module) throws IOException {
+        String client = "<dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>"
+                + "<version>4.4.0</version></dependency>";
+
+        assertThat(lz4OfMaven(module, client)).containsExactly(patched);
+    }
+
+    private List<String> lz4OfMaven(String module, String dependency) throws IOException {
         Files.writeString(project.resolve("pom.xml"), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>com.example</groupId><artifactId>shop</artifactId><version>1.0</version>
                   <dependencies>
                     <dependency><groupId>org.eeoutbox</groupId><artifactId>%s</artifactId><version>%s</version></dependency>
+                    %s
                   </dependencies>
                 </project>
-                """.formatted(module, VERSION));
+                """.formatted(module, VERSION, dependency));
 
         maven.run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
 
-        assertThat(project.resolve("target/dependency").toFile().list())
-                .filteredOn(jar -> jar.startsWith("lz4"))
-                .containsExactly(patched);
+        return Stream.of(project.resolve("target/dependency").toFile().list())
+                .filter(jar -> jar.startsWith("lz4"))
+                .toList();
     }
 
     @ParameterizedTest
