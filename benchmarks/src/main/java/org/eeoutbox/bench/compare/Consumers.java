@@ -117,8 +117,8 @@ final class Consumers implements Callable<Integer> {
 
     private Map<String, String> configuration(Lab lab) {
         Map<String, String> configuration = new HashMap<>();
-        // A baseline may be release 9, which lacks set 4. Both sets deliver alike.
-        configuration.put("outbox.defaults", baselineWar == null ? "4" : "3");
+        // A baseline may be release 10, which lacks set 5.
+        configuration.put("outbox.defaults", baselineWar == null ? "5" : "4");
         Stream.of(Variant.values()).forEach(variant -> configuration.putAll(variant.configure(lab.kafka())));
         configuration.put(
                 "outbox.channels",

@@ -53,6 +53,7 @@ final class KafkaQuickstart {
     private double deploy(String row, War war, String name) throws IOException, InterruptedException {
         lab.kafka().createTopic(name, 1);
         war.withResource("META-INF/microprofile-config.properties", """
+                outbox.defaults=5
                 outbox.schema=create
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.outgoing.orders.bootstrap.servers=%s

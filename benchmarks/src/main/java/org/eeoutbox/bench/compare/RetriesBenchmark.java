@@ -71,9 +71,10 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
     private Function<String, RetryLoad> start(String name, Path checkout, Deque<AutoCloseable> opened)
             throws Exception {
         Run.say("Starting " + name);
-        String settings =
-                "outbox.defaults=" + Setting.DEFAULTS.max() + "\n" + IsolationBenchmark.kafkaChannel(broker, name)
-                        + "mp.messaging.incoming.kafka-loopback.group.id=" + name;
+        // A baseline may be release 10, which lacks set 5.
+        String defaults = name.equals(CURRENT) ? Setting.DEFAULTS.max() : "4";
+        String settings = "outbox.defaults=" + defaults + "\n" + IsolationBenchmark.kafkaChannel(broker, name)
+                + "mp.messaging.incoming.kafka-loopback.group.id=" + name;
         IsolationApplication application = new IsolationApplication(postgres, name, checkout, settings);
         PaymentService service = new PaymentService();
         opened.push(service);
