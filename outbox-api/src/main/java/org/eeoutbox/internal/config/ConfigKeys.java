@@ -153,6 +153,10 @@ public final class ConfigKeys {
      * @return with its expressions unexpanded
      */
     public Optional<String> raw(String key) {
+        if (key.isEmpty()) {
+            // The name in "${}", for which the source of system properties throws.
+            return Optional.empty();
+        }
         return StreamSupport.stream(config.getConfigSources().spliterator(), false)
                 .flatMap(source -> Stream.ofNullable(source.getValue(key)))
                 .findFirst();

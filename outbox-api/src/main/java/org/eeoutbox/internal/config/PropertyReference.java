@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param text the whole reference, as it is written
  * @param name of the property or variable
  * @param fallback null if there is no colon
+ * @param closed false if its closing brace is missing; it then extends to the end of the value, and has an empty name
  */
-record PropertyReference(String text, String name, @Nullable String fallback) {
+record PropertyReference(String text, String name, @Nullable String fallback, boolean closed) {
 
     /** Finds the outermost references. A backslash escapes one, and in SmallRye Config so does a second dollar sign. */
     static List<PropertyReference> in(String value) {
@@ -33,8 +34,11 @@ record PropertyReference(String text, String name, @Nullable String fallback) {
             } else if (value.charAt(i) == '}' && depth > 0 && --depth == 0) {
                 String name = value.substring(start + 2, colon < 0 ? i : colon);
                 String fallback = colon < 0 ? null : value.substring(colon + 1, i);
-                found.add(new PropertyReference(value.substring(start, i + 1), name, fallback));
+                found.add(new PropertyReference(value.substring(start, i + 1), name, fallback, /* closed= */ true));
             }
+        }
+        if (depth > 0) {
+            found.add(new PropertyReference(value.substring(start), "", null, /* closed= */ false));
         }
         return found;
     }

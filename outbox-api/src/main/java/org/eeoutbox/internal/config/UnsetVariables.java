@@ -14,8 +14,9 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.spi.MappedEvent;
 
 /**
- * Finds the keys that refer to a variable that is not set. MicroProfile Config reports such a key as absent, so its default
- * would apply. Payara instead drops a reference that follows other text, which is why the references are looked up one by one.
+ * Finds the keys that refer to a variable that is not set, or have a malformed reference. MicroProfile Config reports such a key
+ * as absent, so its default would apply. Payara instead drops a reference that follows other text, which is why the
+ * references are looked up one by one.
  */
 public final class UnsetVariables {
 
@@ -70,11 +71,26 @@ public final class UnsetVariables {
             Search search = new Search(value(name).isEmpty());
             search.follow(name, 0);
             search.unset.stream().findFirst().ifPresent(unset -> found.put(key.text(), mistake(key.text(), unset)));
+            if (search.hasUnclosed) {
+                found.putIfAbsent(key.text(), malformed(key.text(), "without a closing '}'", 5));
+            }
         }
         return found;
     }
 
+    /** Quotes no part of the value, which may be a password. */
+    private static Mistake malformed(String key, String defect, int refusedFrom) {
+        return new Mistake(
+                "'" + key + "' has a reference " + defect + ", so the key would be ignored or incomplete.",
+                "Write it as ${NAME}.",
+                "put a backslash before the dollar sign, or two in a properties file",
+                refusedFrom);
+    }
+
     private static Mistake mistake(String key, String variable) {
+        if (variable.isEmpty()) {
+            return malformed(key, "without a name", 4);
+        }
         // What looks like a reference may be a part of a password.
         boolean hidden = SECRET_KEY.matcher(key).matches()
                 && !USUAL_NAME.matcher(variable).matches();
@@ -100,6 +116,7 @@ public final class UnsetVariables {
         private final Set<String> unset = new LinkedHashSet<>();
         private final Set<String> visited = new LinkedHashSet<>();
         private final boolean keyIsLost;
+        private boolean hasUnclosed;
 
         Search(boolean keyIsLost) {
             this.keyIsLost = keyIsLost;
@@ -116,6 +133,10 @@ public final class UnsetVariables {
                 return;
             }
             for (PropertyReference reference : PropertyReference.in(raw)) {
+                if (!reference.closed()) {
+                    hasUnclosed = true;
+                    continue;
+                }
                 scan(reference.name(), depth + 1);
                 String name = expand(reference.name(), depth + 1);
                 follow(name, depth + 1);

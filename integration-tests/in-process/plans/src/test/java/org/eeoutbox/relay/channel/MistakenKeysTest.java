@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that set 4 refuses, and that the older sets deploy with one warning. The notation is that of {@link MessagingKeysTest}. */
+/** Keys that set 4 or 5 refuses, and that the older sets deploy with one warning. The notation is that of {@link MessagingKeysTest}. */
 class MistakenKeysTest {
 
     private static final String KAFKA = "out.orders.connector=outbox-kafka in.orders-loopback.group.id=shop ";
@@ -68,6 +68,43 @@ class MistakenKeysTest {
             })
     void aReferenceThatChangesNothingIsNotReported(String settings) {
         assertSilent(settings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "${STAGE.orders",
+                "orders.${STAGE",
+                "${STAGE:test.orders",
+                "${A.${B}",
+                "${name} name=${STAGE.orders",
+                "orders${"
+            })
+    void onlySet5RefusesAReferenceThatIsNotClosed(String topic) {
+        String settings = KAFKA + "STAGE=test out.orders.topic=" + topic;
+
+        assertThat(warnings(4, settings))
+                .singleElement()
+                .asString()
+                .contains("OUTBOX-115", "outgoing.orders.topic", "closing '}'");
+        assertThatThrownBy(() -> warnings(5, settings)).hasMessageContainingAll("outgoing.orders.topic", "closing '}'");
+    }
+
+    @Test
+    void aReferenceWithoutANameIsReported() {
+        assertMistake(KAFKA + "out.orders.client.id=a${}b", "orders.client.id", "without a name");
+    }
+
+    @Test
+    void aPasswordThatOpensAReferenceIsNotQuotedAndCanBeEscaped() {
+        String password = KAFKA + "out.orders.ssl.key.password=";
+
+        assertThat(warnings(4, password + "a${S3CRET"))
+                .singleElement()
+                .asString()
+                .contains("backslash")
+                .doesNotContain("S3CRET");
+        assertSilent(password + "a\\${S3CRET");
     }
 
     @Test
@@ -131,6 +168,7 @@ class MistakenKeysTest {
 
     private static void assertSilent(String settings) {
         assertThat(warnings(4, settings)).as(settings).isEmpty();
+        assertThat(warnings(5, settings)).as(settings).isEmpty();
     }
 
     private static List<String> warnings(int set, String settings) {
