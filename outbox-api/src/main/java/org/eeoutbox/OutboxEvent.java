@@ -11,8 +11,8 @@ import java.util.UUID;
  *
  * @param id the same at every delivery; a UUID of version 7, RFC 9562
  * @param message what is published; its channel is always set
- * @param sequence the place in the aggregate's own gapless count within the channel, from 1; empty for an unordered
- *     event
+ * @param sequence the place in the aggregate's own gapless count within the channel, from 1, or from above 10^15
+ *     once counters expire or sequences were restarted; empty for an unordered event
  * @param previousSequence the sequence that the channel published before this one, 0 if none or if the
  *     sequence has restarted; empty for an unordered
  *     event. Usually {@code sequence - 1}

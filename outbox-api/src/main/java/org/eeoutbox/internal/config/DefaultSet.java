@@ -1,7 +1,9 @@
 package org.eeoutbox.internal.config;
 
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.log.Log;
 
 /**
  * What {@code outbox.defaults} selects: the defaults that differ from those of {@link Setting}, and the behaviour that has no
@@ -21,6 +23,9 @@ public final class DefaultSet {
     private static final Map<Setting, String> THIRD =
             Map.of(Setting.CONSUMER_ATTEMPTS_MAX, "400", Setting.PAYLOAD_STRICT_CONSUMERS, "true");
 
+    /** What set 5 adds. Set 4 changes no key's default. */
+    private static final Map<Setting, String> FIFTH = Map.of(Setting.AGGREGATE_RETENTION, "90d");
+
     private final int number;
 
     private DefaultSet(ConfigReader config) {
@@ -35,6 +40,24 @@ public final class DefaultSet {
      */
     public static DefaultSet of(Config config) {
         return new DefaultSet(new ConfigReader(config));
+    }
+
+    /**
+     * Warns an application that has set 1 without having chosen it.
+     *
+     * @param config the application's configuration
+     */
+    public static void warnIfNotChosen(Config config) {
+        if (!new ConfigReader(config).get(Setting.DEFAULTS).isSet()) {
+            Log.named("org.eeoutbox.config")
+                    .log(
+                            Level.WARNING,
+                            "OUTBOX-116 outbox.defaults is not set, so parking and timeouts are off by default: one"
+                                    + " failing or hanging consumer can stop the others. Set outbox.defaults="
+                                    + Setting.DEFAULTS.max() + "; an application in production first needs the steps"
+                                    + " under 'Newer defaults' in docs/upgrading.md. To keep the present behaviour,"
+                                    + " set outbox.defaults=1.");
+        }
     }
 
     /**
@@ -156,6 +179,15 @@ public final class DefaultSet {
     }
 
     /**
+     * With sets 1 to 4, {@code outbox.aggregate.retention} makes new aggregates' sequences large at once.
+     *
+     * @return whether the counters' expiry waits while the tables are new and small
+     */
+    public boolean startsCounterExpiryLate() {
+        return number >= 5;
+    }
+
+    /**
      * With sets 1 to 4, a test may run under a login that reaches other databases than its own.
      *
      * @return whether the test kit refuses such a login, instead of warning
@@ -187,6 +219,10 @@ public final class DefaultSet {
     }
 
     static String defaultOf(Setting setting, ConfigReader config) {
+        String fifth = FIFTH.get(setting);
+        if (fifth != null && new DefaultSet(config).number >= 5) {
+            return fifth;
+        }
         String third = THIRD.get(setting);
         if (third != null && new DefaultSet(config).number >= 3) {
             return third;

@@ -220,6 +220,7 @@ public class ChannelDeployment implements UnpublishedChannels {
                                     .number(),
                             LogText.count(plan.connections(), "connection"))
                     .log();
+            DefaultSet.warnIfNotChosen(facts.config());
             direct.open(plan, facts.config(), beans);
         }
         wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);

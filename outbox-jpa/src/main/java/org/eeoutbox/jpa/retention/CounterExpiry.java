@@ -24,12 +24,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only counters at or below {@link SequenceFloor#START} are marked. By the time one is deleted, even a transaction
  * with an old snapshot reads that floor, so a returning aggregate continues above its last sequence.
+ *
+ * <p>Once the floor is raised, every new aggregate starts above 10^15, since relays recognize no lower floor. A late start
+ * therefore leaves new, small tables alone.
  */
 @NullMarked
 final class CounterExpiry {
 
     /** Small, because capture waits for the counters that a step has locked. */
     private static final int PAGE = 100;
+
+    /** About 25 MB. */
+    private static final int MANY_COUNTERS = 100_000;
 
     private static final int PASSES_PER_PERIOD = 4;
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
@@ -57,14 +63,16 @@ final class CounterExpiry {
 
     private final Schema schema;
     private final Duration period;
+    private final boolean startsLate;
     private final LongSupplier nanoClock;
     private @Nullable Counter last;
     private boolean floorRaised;
     private long nextPass;
 
-    CounterExpiry(Schema schema, Duration period, LongSupplier nanoClock) {
+    CounterExpiry(Schema schema, Duration period, boolean startsLate, LongSupplier nanoClock) {
         this.schema = schema;
         this.period = period;
+        this.startsLate = startsLate;
         this.nanoClock = nanoClock;
         this.nextPass = nanoClock.getAsLong();
     }
@@ -74,15 +82,35 @@ final class CounterExpiry {
         if (nanoClock.getAsLong() - nextPass < 0) {
             return false;
         }
-        Migrations.require(sql, SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
-        if (visitCounters(sql, rules) || deleteSkipMarkers(sql)) {
-            return true;
+        if (!startsLate || hasStarted(sql, rules)) {
+            Migrations.require(sql, SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
+            if (visitCounters(sql, rules) || deleteSkipMarkers(sql)) {
+                return true;
+            }
         }
         last = null;
         floorRaised = false;
         nextPass = nanoClock.getAsLong()
                 + Math.min(period.dividedBy(PASSES_PER_PERIOD).toNanos(), LONGEST_PAUSE.toNanos());
         return false;
+    }
+
+    /** Whether a late start is over. Another application's sequences stay small for as long as it keeps its counters. */
+    private boolean hasStarted(Sql sql, RetentionRules rules) throws SQLException {
+        if (!SequenceFloor.START.exists(sql)) {
+            return false;
+        }
+        if (SequenceFloor.START.read(sql) > 0) {
+            return true;
+        }
+        if (!rules.keepingCounters().isEmpty()) {
+            return false;
+        }
+        String old = "SELECT 1 FROM outbox_schema WHERE version > 0 AND applied_at < ?";
+        String count = "SELECT COUNT(*) FROM (SELECT channel FROM outbox_aggregate"
+                + sql.syntax().limit(MANY_COUNTERS) + ") c";
+        return sql.exists(old, rules.now().minus(period))
+                || sql.list(row -> row.getInt(1), count).contains(MANY_COUNTERS);
     }
 
     private boolean visitCounters(Sql sql, RetentionRules rules) throws SQLException {

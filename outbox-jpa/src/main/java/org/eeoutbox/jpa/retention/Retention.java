@@ -81,7 +81,9 @@ public final class Retention implements Housekeeping {
         this.registration = registration;
         this.application = registration.application();
         this.nanoClock = nanoClock;
-        this.counters = application.periods().counters().map(period -> new CounterExpiry(schema, period, nanoClock));
+        RetentionPeriods periods = application.periods();
+        this.counters = periods.counters()
+                .map(period -> new CounterExpiry(schema, period, periods.countersStartLate(), nanoClock));
     }
 
     @Override

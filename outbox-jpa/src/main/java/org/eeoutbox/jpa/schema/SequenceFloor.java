@@ -57,6 +57,11 @@ public enum SequenceFloor {
         return "COALESCE((SELECT " + dialect.epochSeconds("applied_at") + " * " + SECOND + row() + "), 0)";
     }
 
+    /** Whether the floor has its row, which older schemas and a dump without data lack. */
+    public boolean exists(Sql sql) throws SQLException {
+        return sql.exists("SELECT version" + row());
+    }
+
     /** Reads the floor, or throws {@link OutboxConfigurationException} if its row is missing. */
     public long read(Sql sql) throws SQLException {
         return sql.first(

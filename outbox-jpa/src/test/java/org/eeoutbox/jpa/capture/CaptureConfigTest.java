@@ -71,6 +71,19 @@ class CaptureConfigTest {
     }
 
     @Test
+    void onlySet5ExpiresCountersByDefaultAndStartsLate() {
+        String key = "outbox.aggregate.retention";
+        RetentionPeriods fifth = read(Map.of("outbox.defaults", "5")).retention();
+        assertThat(fifth.counters()).contains(Duration.ofDays(90));
+        assertThat(fifth.countersStartLate()).isTrue();
+        assertThat(read(Map.of("outbox.defaults", "5", key, "off")).retention().counters())
+                .isEmpty();
+        assertThat(read(Map.of("outbox.defaults", "4")).retention().counters()).isEmpty();
+        assertThat(read(Map.of("outbox.defaults", "4", key, "90d")).retention().countersStartLate())
+                .isFalse();
+    }
+
+    @Test
     void statementsCanBeChosen() {
         assertThat(read(Map.of("outbox.capture", "sql")).mode()).isEqualTo(EntityCapture.Mode.SQL);
     }

@@ -2,12 +2,14 @@ package org.eeoutbox.jpa.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.operations.OutboxOperations;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,5 +67,19 @@ class PostgreSqlSequenceIT extends SequenceContract {
         assertThat(producer.publish("a")).hasSize(1);
         assertThatThrownBy(this::sweep).hasMessageContaining("roles.sql");
         assertThatThrownBy(() -> operations.restartSequences(Producer.INTENT)).hasMessageContaining("roles.sql");
+    }
+
+    @Test
+    void aLateStartEndsWithTheHundredThousandthCounter() throws SQLException {
+        startLate();
+        sql.update("INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence)"
+                + " SELECT 'orders', 'order', n, 1 FROM generate_series(1, 99999) n");
+        // Marking all counters would only take time.
+        retention.stopWhen(() -> assertDoesNotThrow(() -> SequenceFloor.START.read(sql)) > 0);
+        sweep();
+        assertThat(producer.publish("last").get(0).sequence()).hasValue(1);
+
+        sweep();
+        assertThat(producer.publish("next").get(0).sequence()).hasValue(1_000_000_000_000_001L);
     }
 }

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.retention.Application;
+import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.schema.SequenceFloor;
@@ -38,7 +41,7 @@ abstract class SequenceContract {
     private final AtomicLong clock = new AtomicLong();
     private DataSource owner;
     private OutboxOperations operations;
-    private Retention retention;
+    Retention retention;
     Producer producer;
     Sql sql;
 
@@ -215,6 +218,72 @@ abstract class SequenceContract {
         sql.update("DELETE FROM outbox_aggregate");
         operations.restartSequences(INTENT);
         consumer.accepts(1, producer.publish("a"));
+    }
+
+    @Test
+    void aLateStartKeepsSequencesSmallWhileTheTablesAreNew() throws SQLException {
+        startLate();
+        consumer.accepts(2, producer.publish("a", "a"));
+        ageTables(PERIOD.minusDays(1));
+        expire();
+        assertThat(producer.publish("b").get(0).sequence()).hasValue(1);
+
+        ageTables(PERIOD.plusDays(1));
+        sweep();
+        sweep();
+        assertThat(ids("outbox_aggregate"))
+                .as("an open transaction may not see the floor yet")
+                .hasSize(2);
+        expire();
+        assertThat(ids("outbox_aggregate")).isEmpty();
+        consumer.accepts(1, producer.publish("a"));
+    }
+
+    @Test
+    void aLateStartDoesNotWaitIfSequencesAreLargeAlready() throws SQLException {
+        startLate();
+        operations.restartSequences(INTENT);
+        producer.publish("a");
+        expire();
+        assertThat(ids("outbox_aggregate")).isEmpty();
+    }
+
+    @Test
+    void aLateStartWaitsForAnApplicationThatKeepsItsCounters() throws SQLException {
+        startLate();
+        ageTables(PERIOD.plusDays(1));
+        RetentionPeriods forever = new RetentionPeriods(PERIOD, PERIOD, PERIOD);
+        Application older = new Application("older", Set.of("orders"), forever, List.of(), "", true);
+        new Registration(older, Optional.of(as("outbox_application")), producer.schema).renew();
+        producer.publish("a");
+        expire();
+        assertThat(producer.publish("b").get(0).sequence()).hasValue(1);
+    }
+
+    @Test
+    void aLateStartWaitsForTheSchemaVersion() throws SQLException {
+        startLate();
+        ageTables(PERIOD.plusDays(1));
+        SchemaVersions.undoThird(owner, TableNames.DEFAULT);
+        producer.publish("a");
+        sweep();
+
+        Producer.migrate(owner);
+        expire();
+        assertThat(ids("outbox_aggregate")).isEmpty();
+    }
+
+    void startLate() {
+        RetentionPeriods periods =
+                new RetentionPeriods(PERIOD, PERIOD, PERIOD, Optional.of(PERIOD), /* countersStartLate= */ true);
+        retention = new Retention(as("outbox_relay"), producer.schema, periods, List.of(), clock::get);
+    }
+
+    /** Leaves the time of version 1 alone, by which a running node recognizes its tables. */
+    private void ageTables(Duration age) throws SQLException {
+        sql.update(
+                "UPDATE outbox_schema SET applied_at = ? WHERE version = 2",
+                sql.now().minus(age));
     }
 
     private void expire() throws SQLException {

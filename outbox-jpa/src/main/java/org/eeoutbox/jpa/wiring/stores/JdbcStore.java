@@ -138,7 +138,7 @@ public class JdbcStore implements OperatedStore {
         if (!relaySource().equals(dataSource)) {
             schema.requireSame(relaySource());
         }
-        if (settings.retention().counters().isPresent()) {
+        if (settings.retention().counters().isPresent() && !settings.retention().countersStartLate()) {
             schema.requireVersion(SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
         }
         registration().renew();

@@ -88,6 +88,16 @@ class DefaultSetTest {
                         "true"));
     }
 
+    @Test
+    void theFourthSetChangesNoKeyAndTheFifthExpiresCounters() {
+        Map<String, String> expected = values(Map.of("outbox.defaults", "3"));
+        expected.put("outbox.defaults", "4");
+        assertThat(values(Map.of("outbox.defaults", "4"))).isEqualTo(expected);
+
+        expected.putAll(Map.of("outbox.defaults", "5", "outbox.aggregate.retention", "90d"));
+        assertThat(values(Map.of("outbox.defaults", "5"))).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "outbox.shards=1, 10, 10",

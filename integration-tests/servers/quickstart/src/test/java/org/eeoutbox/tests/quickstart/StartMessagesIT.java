@@ -88,7 +88,9 @@ class StartMessagesIT {
 
     private War withTimeout(String value) throws IOException {
         return War.copy(GettingStarted.LOCAL_WAR, directory.resolve(value))
-                .withResource(GettingStarted.CONFIG, "outbox.schema=create\noutbox.consumer.orders.timeout=" + value);
+                .withResource(
+                        GettingStarted.CONFIG,
+                        "outbox.defaults=1\noutbox.schema=create\noutbox.consumer.orders.timeout=" + value);
     }
 
     /** Returns what is logged until the application has started or failed. */
