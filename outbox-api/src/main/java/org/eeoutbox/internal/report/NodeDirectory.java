@@ -1,6 +1,7 @@
 package org.eeoutbox.internal.report;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,4 +52,29 @@ public interface NodeDirectory {
      * @return those that exist, by id
      */
     Map<UUID, Entry> read(Set<UUID> nodes);
+
+    /**
+     * An event type that a consumer takes, or has taken in some release.
+     *
+     * @param consumer the consumer's name
+     * @param type the event type
+     * @param until the latest time at which a node with that method may have run, by the database's clock
+     */
+    record TypeUse(String consumer, String type, Instant until) {}
+
+    /**
+     * Reads which types of a channel have ever had a consumer.
+     *
+     * @param channel as {@code @Incoming} names it
+     * @return those of all applications; none if the tables are too old
+     */
+    List<TypeUse> typeUses(String channel);
+
+    /**
+     * Reads the descriptions of a channel's consumers, including those of releases that no longer run.
+     *
+     * @param channel as {@code @Incoming} names it
+     * @return those of all applications, the newest first; none if the tables are too old
+     */
+    List<DescribedConsumer> everDescribed(String channel);
 }

@@ -9,7 +9,6 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
@@ -23,6 +22,7 @@ public final class ConsumerChannel {
     private final ConsumerPlan plan;
     private final ConsumerContext context;
     private final EventKnowledge knowledge;
+    private final OwnTopic ownTopic;
     private final ForeignFormat foreign;
     private final @Nullable ChannelDeserializer deserializer;
     private final List<TypedConsumer> consumers;
@@ -33,10 +33,12 @@ public final class ConsumerChannel {
             ConsumerPlan plan,
             Map<String, List<ConsumerBean>> methods,
             ConsumerContext context,
-            EventKnowledge knowledge) {
+            EventKnowledge knowledge,
+            Declarations declarations) {
         this.plan = plan;
         this.context = context;
         this.knowledge = knowledge;
+        this.ownTopic = new OwnTopic(plan, declarations, context.support());
         this.foreign = plan.source() == ConsumerPlan.Source.LOCAL
                 ? ForeignFormat.none(plan.channel())
                 : plan.settings().foreign();
@@ -86,6 +88,11 @@ public final class ConsumerChannel {
     /** Whether the relay delivers this channel's events in process, without a broker. */
     public boolean isLocal() {
         return plan.source() == ConsumerPlan.Source.LOCAL;
+    }
+
+    /** Returns the test for events of the application's other releases, which finds none unless it reads its own topic. */
+    public OwnTopic ownTopic() {
+        return ownTopic;
     }
 
     /** Whether the channel reads its whole topic at each start, to build a view in memory. */
@@ -219,11 +226,8 @@ public final class ConsumerChannel {
                     && !knowledge.isOwn(event);
         }
         return unknown
-                ? Optional.of("No consumer of the deployment that found it takes version " + message.version()
-                        + " of the type '" + message.type() + "'"
-                        + metadata.header(Outboxed.SUBTYPE_HEADER)
-                                .map(name -> " (" + name + ")")
-                                .orElse("") + ".")
+                ? Optional.of("No consumer of the deployment that found it takes version " + message.version() + " of "
+                        + OwnTopic.describe(metadata) + ".")
                 : Optional.empty();
     }
 

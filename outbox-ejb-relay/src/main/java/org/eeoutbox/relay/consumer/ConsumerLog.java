@@ -94,6 +94,14 @@ public enum ConsumerLog implements LogMessage {
             Level.WARNING,
             "A batch of channel '%s' will be rolled back because a call does not return, and the channel delivers singly for a minute. The call may be waiting for its own batch, through a singleton EJB, a Java lock or a REQUIRES_NEW method. If this recurs, set '%s' to 1."),
     NO_TENANT(350, Level.WARNING, "The consumer '%s' cannot process event %s of channel '%s', which is kept. %s"),
+    KEPT_FOR_RELEASE(
+            367,
+            Level.WARNING,
+            "Event %s of channel '%s' is parked for the consumer '%s', since only another release of this application knows %s. Deploy that release again, or repair or discard the event."),
+    SKIPPED_FOR_RELEASE(
+            368,
+            Level.WARNING,
+            "The consumer '%3$s' misses event %1$s of channel '%2$s', since only another release of this application knows %4$s. To keep such events, both releases need 'outbox.defaults=5', 'outbox.consumer.%2$s.on-failure=park' and schema version 10."),
     PAUSED(370, Level.INFO, "The consumer '%s' of channel '%s' is paused on this node. %s until it is resumed."),
     RESUMED(371, Level.INFO, "The consumer '%s' of channel '%s' is resumed on this node."),
     FOREIGN_PAUSE(

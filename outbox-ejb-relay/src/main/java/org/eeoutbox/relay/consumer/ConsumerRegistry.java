@@ -38,7 +38,9 @@ public final class ConsumerRegistry {
         this.checks = checks;
         EventKnowledge knowledge = new EventKnowledge(declarations.facts().fired(), config, context.support());
         for (ConsumerPlan plan : plans) {
-            channels.put(plan.channel(), new ConsumerChannel(plan, methods.apply(plan.channel()), context, knowledge));
+            channels.put(
+                    plan.channel(),
+                    new ConsumerChannel(plan, methods.apply(plan.channel()), context, knowledge, declarations));
         }
     }
 

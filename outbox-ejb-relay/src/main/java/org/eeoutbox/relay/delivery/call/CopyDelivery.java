@@ -118,8 +118,12 @@ public final class CopyDelivery extends Delivery {
                             + " take its type.");
         }
         String method = copy.message().headers().get(ParkedCopy.METHOD);
+        if (ParkedCopy.FOR_PEER.equals(method)) {
+            return consumer.channel()
+                    .ownTopic()
+                    .whyKept(consumer, ParkedCopy.metadata(copy.message().headers()));
+        }
         return method == null
-                        || method.equals(ParkedCopy.FOR_PEER)
                         || consumer.channel().settings().unknownTypes() == UnknownTypes.SKIP
                         || takes(consumer, copy)
                 ? Optional.empty()

@@ -16,6 +16,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.peers.ChannelPeers;
+import org.eeoutbox.relay.delivery.peers.OtherReleases;
 import org.eeoutbox.relay.delivery.peers.Peers;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class PeerCopies {
     private final ConsumerChannel channel;
     private final LogLimiter limiter;
     private volatile @Nullable Peers peers;
+    private volatile @Nullable OtherReleases releases;
 
     PeerCopies(ConsumerChannel channel, LogLimiter limiter) {
         this.channel = channel;
@@ -35,12 +37,25 @@ public final class PeerCopies {
     /** Sets the list of the other nodes. Without one, as in the test kit, the node is alone. */
     public void use(Peers others) {
         peers = others;
+        releases = others.otherReleases(channel, limiter);
     }
 
-    /** Decides which copies of an event this node has to park. Does not block. */
+    /** Decides which copies of an event this node has to park. May block if this release does not know the event. */
     public ChannelPeers.Owed owed(Envelope event) {
         Peers others = peers;
-        return (others == null ? ChannelPeers.NONE : others.running(channel.name())).owed(channel, event);
+        OtherReleases stopped = releases;
+        ChannelPeers.Owed owed =
+                (others == null ? ChannelPeers.NONE : others.running(channel.name())).owed(channel, event);
+        return stopped == null ? owed : stopped.addTo(owed, event);
+    }
+
+    /** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */
+    public boolean mayOwe(Envelope event) {
+        try {
+            return owed(event).hasCopies();
+        } catch (RuntimeException e) {
+            return true;
+        }
     }
 
     /** Why a copy must be left to another node, whose version of the consumer has a method for it. Does not block. */

@@ -16,10 +16,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +188,14 @@ public final class Peers {
     /** The nodes for whose consumers this node parks copies. */
     public ChannelPeers running(String channel) {
         return running.getOrDefault(channel, ChannelPeers.NONE);
+    }
+
+    /** Creates a channel's view of the releases that have stopped. */
+    public OtherReleases otherReleases(ConsumerChannel channel, LogLimiter limiter) {
+        List<DescribedConsumer> here = own.consumers().stream()
+                .filter(each -> each.source().channel().equals(channel.name()))
+                .toList();
+        return new OtherReleases(channel, here, () -> tables.get().directory(), limiter);
     }
 
     /** The nodes that may still deliver parked copies. */

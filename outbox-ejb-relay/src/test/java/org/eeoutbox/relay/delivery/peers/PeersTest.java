@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,16 @@ class PeersTest implements NodeDirectory {
     public Map<UUID, Entry> read(Set<UUID> nodes) {
         statements.add("read at " + second);
         return Map.of(other.id(), new Entry(other, Instant.EPOCH));
+    }
+
+    @Override
+    public List<TypeUse> typeUses(String channel) {
+        throw new AssertionError("Only an unknown event needs this.");
+    }
+
+    @Override
+    public List<DescribedConsumer> everDescribed(String channel) {
+        throw new AssertionError("Only an unknown event needs this.");
     }
 
     private void beatUntil(int end) {

@@ -35,6 +35,7 @@ public final class ReleasedSentences {
 
     private static final Pattern EXCEPTION =
             Pattern.compile("(?:^|: )[a-z][\\w.$]{0,300}[.$](\\p{Lu}\\w*(?:Exception|Error))\\b(?![.$]\\w)");
+    private static final Pattern UNKNOWN_CLASS = Pattern.compile("' \\(([\\p{L}\\w.$]{1,200})\\)\\.$");
     private static final Pattern SQL_STATE = Pattern.compile("SQL state ([0-9A-Z]{5})[],]");
 
     /** A consumer's method as an error names it, and the simple name of its class. */
@@ -101,6 +102,12 @@ public final class ReleasedSentences {
     public static Optional<String> missingSequence(String error) {
         Matcher gap = GAP.matcher(error);
         return gap.find() ? Optional.of(gap.group(1)) : Optional.empty();
+    }
+
+    /** The class with which the error of the kind {@code unknown-type} ends, if the event is of a subclass. */
+    public static Optional<String> unknownClass(String error) {
+        Matcher name = UNKNOWN_CLASS.matcher(error);
+        return name.find() ? Optional.of(name.group(1)) : Optional.empty();
     }
 
     /** Whether an error begins with a consumer's name, as it does if no method was called. */

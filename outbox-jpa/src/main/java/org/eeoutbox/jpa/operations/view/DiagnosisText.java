@@ -52,9 +52,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
             case CIRCUIT_OPEN -> circuitOpen();
             case BACKLOG -> LogText.of(own.age()) + " behind" + backlog();
             case KEEPS_FAILING -> keepsFailing();
-            case UNKNOWN_TYPE ->
-                "No running deployment knows the type of " + counted() + ", such as '"
-                        + events().example().type() + "'. Deploy its consumer, or discard " + them() + ".";
+            case UNKNOWN_TYPE -> unknownType();
             case WRONG_STORE ->
                 "The tenant of " + counted()
                         + " has another store, or no known one. Fix Tenants.storeOf, or erase the tenant here if this store is a copy.";
@@ -123,6 +121,16 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
         return (pause.consumer() == null ? "Paused at " : "The consumer '" + pause.consumer() + "' was paused at ")
                 + pause.since().truncatedTo(ChronoUnit.SECONDS)
                 + (pause.actor() == null ? "." : " by " + pause.actor() + ": " + pause.reason());
+    }
+
+    private String unknownType() {
+        String name = ReleasedSentences.unknownClass(events().failure().error()).orElse(null);
+        if (name == null) {
+            return "No running deployment knows the type of " + counted() + ", such as '"
+                    + events().example().type() + "'. Deploy its consumer, or discard " + them() + ".";
+        }
+        return "No running deployment takes " + counted() + ", such as one of the class '" + name
+                + "'. Deploy its consumer, or repair the header outbox_subtype if the class was renamed.";
     }
 
     private String hang() {

@@ -69,14 +69,14 @@ record DescriptionTable(Sql sql) {
                 lines(consumer.types().stream().map(each -> encode(each.type()) + '/' + encode(each.subtype()))));
     }
 
-    /** Removes the descriptions of nodes that neither run nor show in the status. */
+    /** Removes the descriptions of nodes that neither run nor show in the status, unless {@link PastReleases} needs them. */
     void removeUnused() throws SQLException {
         List<UUID> unused = sql.list(
                 row -> sql.uuid(row, "node"),
                 "SELECT DISTINCT node FROM outbox_node_consumer WHERE described_at < ?"
                         + " AND node NOT IN (SELECT id FROM outbox_node) AND node NOT IN (SELECT node FROM outbox_report)",
                 sql.now().minus(UNREFERENCED));
-        for (List<UUID> chunk : Chunks.of(unused, ROWS_PER_STATEMENT)) {
+        for (List<UUID> chunk : Chunks.of(new PastReleases(sql).superseded(unused), ROWS_PER_STATEMENT)) {
             sql.update(Fragment.of("DELETE FROM outbox_node_consumer").where(Fragment.in("node", chunk)));
         }
     }

@@ -2,12 +2,14 @@ package org.eeoutbox.jpa.store.report;
 
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
@@ -75,6 +77,24 @@ public record JdbcNodeDirectory(SqlRunner runner) implements NodeDirectory {
     public Map<UUID, Entry> read(Set<UUID> nodes) {
         try {
             return runner.read(sql -> new DescriptionTable(sql).read(Fragment.in("node", nodes)));
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public List<TypeUse> typeUses(String channel) {
+        try {
+            return runner.read(sql -> new PastReleases(sql).typeUses(channel));
+        } catch (SQLException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public List<DescribedConsumer> everDescribed(String channel) {
+        try {
+            return runner.read(sql -> new PastReleases(sql).consumersOf(channel));
         } catch (SQLException e) {
             throw failed(e);
         }
