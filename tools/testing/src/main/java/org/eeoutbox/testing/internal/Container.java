@@ -55,7 +55,7 @@ public final class Container implements AutoCloseable {
         DefaultSet defaults = DefaultSet.of(config);
         MigrationTargets.check(deployment, testBeans, tables.onServer() || defaults.confinesMigrationsInTests());
         register(config, loader);
-        database = server == null ? openH2(config) : openScratchDatabase(server);
+        database = server == null ? openH2(config) : openScratchDatabase(server, defaults);
         PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database, tables);
         Stream<String> relaySource = config.getOptionalValue("outbox.relay.datasource", String.class).stream();
         opened.push(Naming.install(
@@ -98,8 +98,8 @@ public final class Container implements AutoCloseable {
         return h2;
     }
 
-    private Database openScratchDatabase(ServerLogin server) throws SQLException {
-        ScratchDatabase scratch = new ScratchDatabase(server);
+    private Database openScratchDatabase(ServerLogin server, DefaultSet defaults) throws SQLException {
+        ScratchDatabase scratch = new ScratchDatabase(server, defaults);
         opened.push(scratch);
         Database pool = scratch.open();
         opened.push(pool);

@@ -18,7 +18,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Refuses a mapping that names a schema or catalog on MySQL and MariaDB. That is another database of the server, in which the
- * provider would create, fill or drop tables.
+ * provider would create, fill or drop tables. It protects the tests that older sets of defaults run without a {@link ScratchUser}.
  */
 final class OtherDatabases {
     private static final Pattern IN_XML = Pattern.compile(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 /**
@@ -18,35 +19,29 @@ final class ScratchDatabase implements AutoCloseable {
 
     private final ServerLogin server;
     private final String name = "outbox_test_" + UUID.randomUUID().toString().replace("-", "");
+    private final ScratchUser user;
 
-    ScratchDatabase(ServerLogin server) throws SQLException {
+    ScratchDatabase(ServerLogin server, DefaultSet defaults) throws SQLException {
         this.server = server;
+        this.user = new ScratchUser(server, name, defaults.confinesLoginsOfTests());
         try (Connection connection = server.connect()) {
             Sql sql = Sql.verbatim(connection);
             try {
                 sql.execute("CREATE DATABASE " + name);
             } catch (SQLException e) {
                 throw new OutboxConfigurationException(
-                        "The test kit cannot create a database for the test on " + server + ". " + fixFor(e, sql)
+                        "The test kit cannot create a database for the test on " + server + ". " + fixFor(e)
                                 + " The server reports: " + e.getMessage(),
                         e);
             }
         }
     }
 
-    private String fixFor(SQLException failure, Sql sql) throws SQLException {
-        String grant;
-        if (POSTGRES_DENIED.equals(failure.getSQLState())) {
-            grant = "ALTER ROLE "
-                    + sql.strings("SELECT quote_ident(current_user)").get(0) + " CREATEDB";
-        } else if (failure.getErrorCode() == MYSQL_DENIED) {
-            String account = sql.strings("SELECT CURRENT_USER()").get(0);
-            grant = "GRANT ALL ON `outbox\\_test\\_%`.* TO "
-                    + account.replace("`", "``").replaceFirst("(.*)@(.*)", "`$1`@`$2`");
-        } else {
-            return "Remove the cause, or name another server in " + server.origin() + ".";
+    private String fixFor(SQLException failure) {
+        if (POSTGRES_DENIED.equals(failure.getSQLState()) || failure.getErrorCode() == MYSQL_DENIED) {
+            return server.adviseSeparateUser();
         }
-        return "Name another user in " + server.origin() + ", or run as an administrator: " + grant + ";";
+        return "Remove the cause, or name another server in " + server.origin() + ".";
     }
 
     /** Opens the pool, once it is certain that neither a parameter of the URL nor a proxy leads to another database. */
@@ -64,7 +59,9 @@ final class ScratchDatabase implements AutoCloseable {
             if (schema.isPresent()) {
                 sql.execute("CREATE SCHEMA IF NOT EXISTS " + schema.get());
             }
-            return new Database(connection, server.urlOf(name), server.credentials());
+            // A connection to PostgreSQL cannot leave its database.
+            ServerLogin login = server.isPostgres() ? server : user.choose(sql);
+            return new Database(connection, login.urlOf(name), login.credentials());
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
@@ -73,6 +70,13 @@ final class ScratchDatabase implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
+        // The database goes first, since MySQL does not drop the definer of a view or a trigger.
+        try (user) {
+            drop();
+        }
+    }
+
+    private void drop() throws SQLException {
         try (Connection connection = server.connect()) {
             Sql sql = Sql.verbatim(connection);
             if (server.isPostgres()) {

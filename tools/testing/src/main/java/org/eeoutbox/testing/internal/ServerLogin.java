@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
@@ -83,6 +84,29 @@ public final class ServerLogin {
 
     String urlOf(String database) {
         return server + "/" + database + parameters;
+    }
+
+    /** Another user of a MySQL or MariaDB server. Its password is a temporary one, so the server's key need not be verified. */
+    ServerLogin as(String user, String password, String database) {
+        StringJoiner kept = new StringJoiner("&", server + "/" + database + "?", "");
+        for (String parameter : parameters.replaceFirst("\\?", "").split("&", 0)) {
+            if (!parameter.matches("(?i)|(user|password\\d?|credentialType|allowPublicKeyRetrieval)=.*")) {
+                kept.add(parameter);
+            }
+        }
+        // Without TLS, a user's first login needs that key.
+        kept.add("allowPublicKeyRetrieval=true");
+        return new ServerLogin(kept.toString(), user, password, origin);
+    }
+
+    /** Advises a new user, since a grant to the given one, who may be the application's, would expose its data to tests. */
+    String adviseSeparateUser() {
+        String statements = isPostgres()
+                ? "CREATE USER outbox_tester CREATEDB PASSWORD '<password>';"
+                : "CREATE USER outbox_tester IDENTIFIED BY '<password>';"
+                        + " GRANT ALL ON `outbox\\_test\\_%`.* TO outbox_tester;";
+        return "Create a user only for tests, as an administrator: " + statements + " Then name it in " + origin
+                + (isPostgres() ? "." : ", and leave the database's name out of the URL.");
     }
 
     /** The first schema of a PostgreSQL URL's search path, as an SQL identifier. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The configuration profile is {@code test}. Such tests never run in parallel
  * with each other.
  *
- * <p>With {@code outbox.defaults=4}, a field or method of the test that has CDI's {@code @Produces} replaces the beans of its type
+ * <p>From {@code outbox.defaults=4} on, a field or method of the test that has CDI's {@code @Produces} replaces the beans of its type
  * and qualifiers.
  *
  * @see TestOutbox

@@ -110,7 +110,7 @@ final class OutboxTestExtension
         Log.named("org.eeoutbox.testing")
                 .log(
                         System.Logger.Level.WARNING,
-                        "OUTBOX-605 The producers {0} are ignored. They replace beans only with outbox.defaults=4.",
+                        "OUTBOX-605 The producers {0} are ignored. To let them replace beans, set outbox.defaults=5.",
                         producers.toString());
         return List.of();
     }

@@ -15,7 +15,8 @@ public interface TestDatabase {
     String jdbcUrl();
 
     /**
-     * Names a user who may create databases.
+     * Names a user who may create databases. On MySQL and MariaDB, it must either reach no other database, or be able to
+     * create a user for each test.
      *
      * @return by default an empty string, for a URL that names the user
      */

@@ -5,7 +5,7 @@ import org.eeoutbox.lab.MariaDb;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
-class MariaDbScratchIT extends ScratchDatabaseContract {
+class MariaDbScratchIT extends ScratchLoginContract {
     @Override
     DatabaseServer startServer() {
         MariaDb started = MariaDb.start();

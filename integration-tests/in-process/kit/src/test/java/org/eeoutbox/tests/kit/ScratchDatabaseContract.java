@@ -31,8 +31,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ScratchDatabaseContract {
     static final String URL = "outbox.testing.database.url";
-    private static final String USER = "outbox.testing.database.user";
-    private static final String PASSWORD = "outbox.testing.database.password";
+    static final String USER = "outbox.testing.database.user";
+    static final String PASSWORD = "outbox.testing.database.password";
 
     DatabaseServer server;
 
@@ -106,7 +106,7 @@ abstract class ScratchDatabaseContract {
     }
 
     @Test
-    void theErrorHasTheGrantThatIsMissing() throws Exception {
+    void aUserWhoCannotCreateDatabasesIsAdvisedASeparateUser() throws Exception {
         execute(isPostgres() ? "CREATE USER tester PASSWORD 's3cret'" : "CREATE USER tester IDENTIFIED BY 's3cret'");
         Map<String, String> login =
                 Map.of(USER, "tester", PASSWORD, "s3cret", URL, server.jdbcUrl().replace("/test", "/"));
@@ -114,8 +114,18 @@ abstract class ScratchDatabaseContract {
         Throwable denied = catchThrowable(() -> placeAnOrder(login));
         assertThat(denied).hasMessageContaining("cannot create a database");
 
-        execute(denied.getMessage().replaceFirst("(?s).*administrator: (.*?);.*", "$1"));
-        placeAnOrder(login);
+        followTheAdvice(denied);
+    }
+
+    void followTheAdvice(Throwable refusal) throws Exception {
+        String script = refusal.getMessage().replaceFirst("(?s).*administrator: (.*?); Then.*", "$1");
+        for (String statement : script.split(";", 0)) {
+            assertThat(statement).contains("outbox_tester");
+            execute(statement.replace("<password>", "s3cret"));
+        }
+        String url = server.jdbcUrl().replace("/test", "/");
+        placeAnOrder(Map.of("outbox.defaults", "5", URL, url, USER, "outbox_tester", PASSWORD, "s3cret"));
+        execute("DROP USER outbox_tester");
     }
 
     @Test
@@ -159,7 +169,7 @@ abstract class ScratchDatabaseContract {
         }
     }
 
-    private void execute(String statement) throws SQLException {
+    void execute(String statement) throws SQLException {
         try (Connection connection = server.dataSource().getConnection()) {
             Sql.verbatim(connection).execute(statement);
         }

@@ -1,0 +1,4 @@
+-- As mysqldump --databases writes it.
+USE shop;
+DROP TABLE IF EXISTS customer;
+CREATE TABLE customer (name varchar(20));
