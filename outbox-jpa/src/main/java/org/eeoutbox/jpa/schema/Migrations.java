@@ -58,9 +58,13 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
 
     private static final Duration CREATOR_TIMEOUT = Duration.ofSeconds(3);
 
+    /** Follows the advice to run outboxctl, whose migration those tools would not find in their own history. */
+    public static final String WITH_OWN_TOOL =
+            " If Flyway or Liquibase has created the tables, upgrade them with that tool instead.";
+
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
     private static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
-            + " the roles, the SQL from 'outboxctl schema print --roles'.";
+            + " the roles, the SQL from 'outboxctl schema print --roles'." + WITH_OWN_TOOL;
     private static final String REPAIR = "run 'outboxctl schema migrate' as the owner of the schema. If the provider"
             + " drops tables at every start, set outbox.schema=create instead.";
 
@@ -321,7 +325,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                 : "The outbox tables have schema version " + version + "; this release needs " + REQUIRED;
         return found + ". Run " + scripts(version + 1, VERSION)
                 + " as the owner of the schema ('outboxctl schema migrate' does that)"
-                + (version == 0 ? alternatives : "; nodes of older releases keep working with it.");
+                + (version == 0 ? alternatives : "; nodes of older releases keep working with it." + WITH_OWN_TOOL);
     }
 
     private String scripts(int first, int last) {

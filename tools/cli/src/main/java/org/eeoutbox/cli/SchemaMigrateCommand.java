@@ -69,6 +69,12 @@ final class SchemaMigrateCommand extends BaseCommand {
                 tell("This has created a separate outbox. If you meant the existing one, use "
                         + others.get().options() + ", and drop the new tables.");
             }
+            if (!applied.isEmpty() && hasFlywayHistory(connection, dialect, names)) {
+                tell(
+                        "Flyway manages these tables, and its history lacks the versions that were just applied. Before the"
+                                + " application starts with their scripts, copy the current OutboxFlyway from examples/migrations,"
+                                + " which records them. A copy from release 10 or earlier can fail with \"already exists\".");
+            }
             if (grants) {
                 tell("Granted the roles their privileges.");
             } else if (result.before() > 0
@@ -79,6 +85,17 @@ final class SchemaMigrateCommand extends BaseCommand {
             }
             return status.exitCode();
         }
+    }
+
+    /** Looks for the history table of the Flyway sample, which supports only the default prefix. */
+    private static boolean hasFlywayHistory(Connection connection, Dialect dialect, TableNames names)
+            throws SQLException {
+        List<String> schemas = dialect.schemasWith(Sql.verbatim(connection), "flyway_outbox_history");
+        if (schemas.isEmpty() || names.areQuoted()) {
+            return false;
+        }
+        return schemas.contains(
+                names.schema() == null ? dialect.schemaOf(connection, "outbox_schema") : names.schema());
     }
 
     private record Result(int before, SchemaStatus status) {}

@@ -52,6 +52,15 @@ record ProductionPath(DatabaseServer server) {
             ownFlyway(owner).load().migrate();
             OutboxFlyway.migrateTables(owner, server.product().id(), 0);
         });
+        followWithOneUser(owner -> {
+            Samples.earlierSample(owner, server.product().id())
+                    .target("8")
+                    .load()
+                    .migrate();
+            assertThat(outboxctl("outboxctl schema status --user shop", 1)).contains("If Flyway or Liquibase");
+            assertThat(outboxctl(migrate)).contains("Flyway manages these tables", "OutboxFlyway");
+            OutboxFlyway.migrateTables(owner, server.product().id(), 0);
+        });
         // The order of the Kubernetes sample: the init containers, and then the application.
         follow(owner -> {
             migrateFromTwoPods();

@@ -1,6 +1,7 @@
 package org.eeoutbox.examples.migrations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +15,8 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 
 /** Checks that both samples reach the latest schema version, from no outbox and from each older version. */
 final class Samples {
@@ -29,6 +32,51 @@ final class Samples {
             for (int installed : List.of(0, 1, 2)) {
                 verify(tool, installed, databases.create(tool + installed));
             }
+        }
+        verifyFlywayAfterAnotherTool(databases.create("mixed"));
+        verifyFlywayWithoutItsHistory(databases.create("adopted"));
+    }
+
+    /** The sample as release 10 had it, which runs every script that Flyway's history lacks. */
+    static FluentConfiguration earlierSample(DataSource source, String database) {
+        return Flyway.configure()
+                .dataSource(source)
+                .locations("classpath:META-INF/outbox/ddl/" + database)
+                .sqlMigrationPrefix("v")
+                .table("flyway_outbox_history")
+                .baselineOnMigrate(true)
+                .baselineVersion("0");
+    }
+
+    /** Except on PostgreSQL, the failed start also leaves a failed migration in Flyway's history. */
+    private static void verifyFlywayAfterAnotherTool(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            earlierSample(source, dialect.name()).target("8").load().migrate();
+            new Migrations(connection, dialect, TableNames.DEFAULT).createAtStartup("");
+            assertThatThrownBy(earlierSample(source, dialect.name()).load()::migrate)
+                    .hasMessageContaining("already exists");
+            // A later release's outboxctl installs versions for which this jar has no script.
+            Sql.verbatim(connection).execute("INSERT INTO outbox_schema (version) VALUES (999)");
+
+            OutboxFlyway.migrateTables(source, dialect.name(), 0);
+
+            assertThat(earlierSample(source, dialect.name()).load().migrate().migrationsExecuted)
+                    .isZero();
+        }
+    }
+
+    private static void verifyFlywayWithoutItsHistory(DataSource source) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect dialect = Dialect.of(connection);
+            Scripts scripts = new Scripts(dialect, TableNames.DEFAULT);
+            for (String statement : scripts.statements(1)) {
+                Sql.verbatim(connection).execute(statement);
+            }
+
+            OutboxFlyway.migrateTables(source, dialect.name(), 0);
+
+            assertThat(scripts.installed(connection)).isEqualTo(scripts.latest());
         }
     }
 
