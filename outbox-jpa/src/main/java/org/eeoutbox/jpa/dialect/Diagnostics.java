@@ -85,6 +85,11 @@ public interface Diagnostics {
         return List.of();
     }
 
+    /** Finds what would stop a move by logical replication, or reorder events after it. */
+    default List<Finding> replication(Sql sql) throws SQLException {
+        return List.of();
+    }
+
     static Finding notDurable(String cause, String fix) {
         return Finding.error(cause + ", so a crash can lose committed transactions and their events.", fix);
     }

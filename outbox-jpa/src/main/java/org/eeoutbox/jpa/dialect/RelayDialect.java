@@ -26,7 +26,7 @@ public interface RelayDialect {
         }
     }
 
-    /** Makes new positions follow those of waiting events, if recreating outbox_event can reset them. */
+    /** Makes new positions follow those of stored events, if recreating or copying the tables can reset them. */
     default void restorePositions(Sql sql) throws SQLException {}
 
     /**

@@ -62,6 +62,7 @@ final class Doctor {
         results.put("transactions", attempt(() -> diagnostics.transactions(sql, transactionAge)));
         results.put("timeouts", attempt(() -> diagnostics.timeouts(sql)));
         results.put("slots", attempt(from(1, () -> diagnostics.slots(sql))));
+        results.put("replication", attempt(from(1, () -> diagnostics.replication(sql))));
         results.put(
                 "unread",
                 attempt(from(
@@ -120,7 +121,7 @@ final class Doctor {
                 : List.of(new Finding(
                         version < EXPECTED_VERSION ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
                         "The tables have schema version " + version + "; some features need " + scripts.latest() + ".",
-                        "Run 'outboxctl schema migrate' as the owner of the schema."));
+                        "Run 'outboxctl schema migrate' as the owner of the schema." + Migrations.WITH_OWN_TOOL));
     }
 
     private List<Finding> isolation() throws SQLException {

@@ -170,6 +170,40 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
         return findings;
     }
 
+    @Override
+    public List<Finding> replication(Sql sql) throws SQLException {
+        List<Finding> findings = new ArrayList<>(new PositionSequence(sql).findings());
+        findings.addAll(sql.list(PostgreSqlDiagnostics::publicationOfHistory, """
+                SELECT * FROM (
+                  SELECT quote_ident(p.pubname) AS name, CAST(h.oid AS regclass) AS history, p.pubviaroot,
+                    h.relreplident = 'f' OR NOT p.pubdelete AS identified
+                  FROM pg_publication p, pg_class h WHERE h.oid = to_regclass('outbox_published') AND EXISTS (
+                    SELECT 1 FROM pg_publication_tables t JOIN pg_namespace n ON n.nspname = t.schemaname
+                    JOIN pg_class c ON c.relnamespace = n.oid AND c.relname = t.tablename
+                    WHERE t.pubname = p.pubname AND pg_partition_root(c.oid) = h.oid)) publications
+                WHERE NOT (pubviaroot AND identified) ORDER BY name"""));
+        return findings;
+    }
+
+    /** Only advice, because a publication's reader may be one that needs neither step, such as Debezium. */
+    private static Finding publicationOfHistory(ResultSet row) throws SQLException {
+        String name = row.getString("name");
+        String history = row.getString("history");
+        String cause = "the first deletion from it";
+        String fix = "Before you subscribe to it (docs/operations/tables.md), run:";
+        if (!row.getBoolean("identified")) {
+            fix += " ALTER TABLE " + history + " REPLICA IDENTITY FULL;";
+        }
+        if (!row.getBoolean("pubviaroot")) {
+            cause = "its next new partition";
+            fix += " ALTER PUBLICATION " + name + " SET (publish_via_partition_root = true);";
+        }
+        return new Finding(
+                Finding.Severity.ADVICE,
+                "The publication " + name + " includes " + history + ", and " + cause + " would stop a subscription.",
+                fix);
+    }
+
     private static Finding inactiveSlot(ResultSet row) throws SQLException {
         String slot = "The replication slot '" + row.getString("slot_name") + "'";
         String drop = "SELECT pg_drop_replication_slot('" + row.getString("slot_name") + "');";

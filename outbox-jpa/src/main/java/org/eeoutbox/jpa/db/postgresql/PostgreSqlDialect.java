@@ -202,6 +202,11 @@ public final class PostgreSqlDialect implements Dialect {
     }
 
     @Override
+    public void restorePositions(Sql sql) throws SQLException {
+        new PositionSequence(sql).restore();
+    }
+
+    @Override
     public ClaimReader newClaimReader() {
         return new PostgreSqlClaimReader();
     }
