@@ -20,4 +20,13 @@ import java.lang.annotation.Target;
 @Documented
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.RECORD_COMPONENT})
 @Retention(RetentionPolicy.RUNTIME)
-public @interface AggregateId {}
+public @interface AggregateId {
+
+    /**
+     * Declares that the integer 0 is a real id. Otherwise it counts as an id that the database has not generated yet: from {@code
+     * outbox.defaults=5} on, {@code fire} throws {@link OutboxMessageException}, and the older sets log a warning.
+     *
+     * @return {@code false} by default
+     */
+    boolean allowZero() default false;
+}

@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A cancellation requires an active JTA transaction, and takes effect if and only if that commits. It runs on the
  * transaction's own connection and never waits for a broker. It includes events that were fired earlier in the same
- * transaction, but not those fired later: to reschedule, cancel and then fire again.
+ * transaction, but not those fired later: to reschedule, cancel and then fire again. From {@code outbox.defaults=5} on,
+ * the commit fails if {@code cancel} has thrown.
  *
  * <p>An application-scoped CDI bean; inject it. Safe for use by several threads.
  *
@@ -44,7 +45,7 @@ public interface OutboxSchedule {
      * @return whether the cancellation was in time
      * @throws OutboxTransactionRequiredException if no transaction is active or it can only roll back
      * @throws OutboxMessageException if the class is not such a class, or the id is null or of an unsupported type
-     * @throws OutboxStoreException if the database fails; the transaction is then marked for rollback
+     * @throws OutboxStoreException if the database fails; the transaction can then only roll back
      */
     Cancellation cancel(Class<?> eventClass, Object aggregateId);
 
@@ -55,7 +56,7 @@ public interface OutboxSchedule {
      * @return whether the cancellation was in time
      * @throws OutboxTransactionRequiredException if no transaction is active or it can only roll back
      * @throws OutboxMessageException if the message names a channel that the outbox does not have
-     * @throws OutboxStoreException if the database fails; the transaction is then marked for rollback
+     * @throws OutboxStoreException if the database fails; the transaction can then only roll back
      */
     Cancellation cancel(OutboxMessage like);
 }

@@ -28,6 +28,9 @@ import java.lang.annotation.Target;
  * later changes to the object do not matter, and it leaves if and only if the transaction commits. An event that was
  * fired with {@code fireAsync} has no transaction and is refused.
  *
+ * <p>From {@code outbox.defaults=5} on, the commit fails if {@code fire} has thrown, even if the caller has caught the
+ * exception. Events are stored in the order of the calls, and each is serialised after its synchronous observers.
+ *
  * <p>The annotation is a stereotype, hence bean-defining: a marked class is found in every bean archive whose
  * discovery mode is {@code annotated} (the default of CDI 4.0, also without a beans.xml) or {@code all}. Elsewhere it is
  * found where it is injected as {@code Event<X>}, and otherwise when the first event is fired, which is then refused if

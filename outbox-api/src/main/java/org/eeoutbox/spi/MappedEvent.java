@@ -26,7 +26,16 @@ public final class MappedEvent {
 
     private static final String SENSITIVE = "sensitive";
     private static final List<String> ATTRIBUTES = List.of(
-            "aggregate", "aggregate-id", "type", "version", "ordered", "channel", "available-at", "format", SENSITIVE);
+            "aggregate",
+            "aggregate-id",
+            "allow-zero-id",
+            "type",
+            "version",
+            "ordered",
+            "channel",
+            "available-at",
+            "format",
+            SENSITIVE);
     private static final Pattern KEY =
             Pattern.compile(Pattern.quote(PREFIX) + "\"([^\"]+)\"\\.(" + String.join("|", ATTRIBUTES) + ")");
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.GetterNames;
 
 /** Finds the ignored fields that Jackson writes nevertheless, because it takes their getters for other properties. */
@@ -16,10 +17,9 @@ final class ExposedFields {
 
     private ExposedFields() {}
 
-    /** One message for each, with the fix. */
-    static List<String> of(JavaType type, SerializationConfig config) {
+    static List<ExposedField> of(JavaType type, SerializationConfig config) {
         BeanDescription bean = config.introspect(type);
-        List<String> warnings = new ArrayList<>();
+        List<ExposedField> exposed = new ArrayList<>();
         for (BeanPropertyDefinition property : bean.findProperties()) {
             AnnotatedMethod getter = property.getGetter();
             if (getter == null || property.hasField() || getter.hasAnnotation(JsonProperty.class)) {
@@ -28,15 +28,17 @@ final class ExposedFields {
             for (AnnotatedField field : bean.getClassInfo().fields()) {
                 if (config.getAnnotationIntrospector().hasIgnoreMarker(field)
                         && GetterNames.suggestsField(getter.getAnnotated(), field.getAnnotated())) {
-                    warnings.add("Jackson publishes the ignored field "
-                            + field.getDeclaringClass().getName() + "." + field.getName() + " as '"
-                            + property.getName() + "', because it takes " + getter.getName()
-                            + "() for another property. Mark that getter @JsonIgnore (with Lombok,"
-                            + " @Getter(onMethod_ = @JsonIgnore) on the field), or @JsonProperty to publish it on"
-                            + " purpose.");
+                    exposed.add(new ExposedField(
+                            field.getDeclaringClass(),
+                            "Jackson publishes the ignored field "
+                                    + field.getDeclaringClass().getName() + "." + field.getName() + " as '"
+                                    + property.getName() + "', because it takes " + getter.getName()
+                                    + "() for another property.",
+                            "Mark that getter @JsonIgnore (with Lombok, @Getter(onMethod_ = @JsonIgnore) on the field).",
+                            "@JsonProperty"));
                 }
             }
         }
-        return warnings;
+        return exposed;
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
@@ -111,6 +112,11 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     @Override
     public List<String> omissions(Class<?> eventClass) {
         return LossyParts.of(eventClass, mapper).omissions;
+    }
+
+    @Override
+    public List<ExposedField> exposedFields(Class<?> eventClass) {
+        return LossyParts.of(eventClass, mapper).exposed;
     }
 
     @Override

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.ExposedField;
 
 /** Finds the declared parts of an event class that a typed consumer would not get back as they were. */
 final class LossyParts {
@@ -61,7 +62,7 @@ final class LossyParts {
     final List<String> omissions = new ArrayList<>();
 
     /** Apart from the warnings during the search, since it does not keep a consumer from reading the class. */
-    private final List<String> exposed = new ArrayList<>();
+    final List<ExposedField> exposed = new ArrayList<>();
 
     private final ObjectMapper mapper;
     private final Set<Class<?>> beans = new HashSet<>();
@@ -76,7 +77,7 @@ final class LossyParts {
         if (!Modifier.isAbstract(eventClass.getModifiers())) {
             search.visit(mapper.constructType(eventClass), eventClass.getName());
         }
-        search.warnings.addAll(search.exposed);
+        search.exposed.forEach(field -> search.warnings.add(field.warning()));
         return search;
     }
 

@@ -3,6 +3,7 @@ package org.eeoutbox.internal.host;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.net.URL;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,7 +85,28 @@ public final class FiredClasses {
                 .filter(found -> !isNeverFired(eventClass, config));
     }
 
-    private static boolean isNeverFired(Class<?> eventClass, Config config) {
+    /**
+     * Lists the beans that inject an {@code Event} of a class, or of one of its supertypes outside the JDK.
+     *
+     * @param type any class
+     * @return the names of their classes
+     */
+    public List<String> injectorsOf(Class<?> type) {
+        return injections.stream()
+                .filter(each -> each.eventType().isAssignableFrom(type)
+                        && !each.eventType().getName().startsWith("java."))
+                .map(Injection::bean)
+                .toList();
+    }
+
+    /**
+     * Tests whether the configuration says that the application never publishes a class.
+     *
+     * @param eventClass any class
+     * @param config the application's configuration
+     * @return whether {@code outbox.never-fired} lists the class or its package
+     */
+    public static boolean isNeverFired(Class<?> eventClass, Config config) {
         String name = eventClass.getName().replace('$', '.') + ".";
         return Stream.of(
                         new ConfigReader(config).get(Setting.NEVER_FIRED).text().split("[,\\s]+"))

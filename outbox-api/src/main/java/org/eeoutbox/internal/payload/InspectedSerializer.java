@@ -20,6 +20,16 @@ public interface InspectedSerializer extends PayloadSerializer {
     }
 
     /**
+     * Finds the hidden fields that payloads would include. {@link #warnings} reports them too.
+     *
+     * @param eventClass a class of events that the application may fire
+     * @return the fields of the class and of its declared parts
+     */
+    default List<ExposedField> exposedFields(Class<?> eventClass) {
+        return List.of();
+    }
+
+    /**
      * Reads a payload as a typed consumer does.
      *
      * @param payload what this serializer wrote

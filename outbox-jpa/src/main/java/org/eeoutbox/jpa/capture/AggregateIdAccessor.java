@@ -18,10 +18,26 @@ final class AggregateIdAccessor {
     private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
 
     private final TextMember member;
+    private final boolean allowsZero;
+    private final String howToAllowZero;
     private final AtomicBoolean warnedOfZero = new AtomicBoolean();
 
     private AggregateIdAccessor(TextMember member) {
+        this(
+                member,
+                member.allowsZero() || !TextMember.ID_TYPES.contains(member.textType()),
+                "write @AggregateId(allowZero = true)");
+    }
+
+    private AggregateIdAccessor(TextMember member, boolean allowsZero, String howToAllowZero) {
         this.member = member;
+        this.allowsZero = allowsZero;
+        this.howToAllowZero = howToAllowZero;
+    }
+
+    /** Applies a mapped class's setting. The advice completes "If 0 is a real id, ...". */
+    AggregateIdAccessor allowingZero(boolean allowed, String advice) {
+        return new AggregateIdAccessor(member, allowsZero || allowed, advice);
     }
 
     static AggregateIdAccessor of(Class<?> eventClass) {
@@ -62,16 +78,29 @@ final class AggregateIdAccessor {
 
     /** The text form of the id of one event; {@code null} if it has none. */
     String idOf(Object event) {
-        String id = member.read(event, "the aggregate id");
-        if ("0".equals(id) && member.textType().isPrimitive() && !warnedOfZero.getAndSet(true)) {
+        return member.read(event, "the aggregate id");
+    }
+
+    /** Refuses an integer 0, or warns of it once: it is what an entity has before the database generates its id. */
+    void checkAssigned(String id, Class<?> eventClass, boolean refuses) {
+        if (allowsZero || !id.equals("0")) {
+            return;
+        }
+        String fix =
+                "If the database generates the id, call em.flush() after em.persist(), before you create the event."
+                        + " If 0 is a real id, " + howToAllowZero + ".";
+        if (refuses) {
+            throw new OutboxMessageException(
+                    "An event of the class " + eventClass.getName() + " has the aggregate id 0. " + fix);
+        }
+        if (!warnedOfZero.getAndSet(true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "OUTBOX-105 An event of the class {0} has the aggregate id 0, and is published with it. If the"
-                            + " database generates the id, call em.flush() after em.persist(), before you create the"
-                            + " event. This is logged once for each event type.",
-                    event.getClass().getName());
+                    "OUTBOX-105 An event of the class {0} has the aggregate id 0, and is published with it. {1} This is"
+                            + " logged once for each event type.",
+                    eventClass.getName(),
+                    fix);
         }
-        return id;
     }
 
     /** The text form of an id that is given without an event, as a value object or as its content. */

@@ -7,6 +7,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.List;
+import java.util.function.Supplier;
 import org.eeoutbox.Cancellation;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
@@ -48,6 +49,9 @@ public class Cancellations implements OutboxSchedule {
     @Inject
     private RouteCheck routes;
 
+    @Inject
+    private Capture capture;
+
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
 
@@ -62,6 +66,25 @@ public class Cancellations implements OutboxSchedule {
 
     @Override
     public Cancellation cancel(Class<?> eventClass, Object aggregateId) {
+        return guarded(String.valueOf(eventClass), () -> cancelLike(messageOf(eventClass, aggregateId)));
+    }
+
+    @Override
+    public Cancellation cancel(OutboxMessage like) {
+        return guarded("type " + like.type(), () -> cancelLike(like));
+    }
+
+    /** Otherwise a caller that catches the exception would commit its data, and the event would still be published. */
+    private Cancellation guarded(String kind, Supplier<Cancellation> cancellation) {
+        try {
+            return cancellation.get();
+        } catch (Throwable e) {
+            capture.guard().refused("an event of " + kind + " could not be cancelled", e);
+            throw e;
+        }
+    }
+
+    private OutboxMessage messageOf(Class<?> eventClass, Object aggregateId) {
         EventType type = deployment
                 .typeOf(eventClass)
                 .orElseThrow(() -> new OutboxMessageException("Cannot cancel events of " + eventClass.getName()
@@ -71,14 +94,13 @@ public class Cancellations implements OutboxSchedule {
                     + " subtypes of " + type.eventClass().getName() + " have the type " + type.type() + ". Name that"
                     + " class to cancel them all, or mark the subtype @Outboxed with a type of its own.");
         }
-        return cancel(OutboxMessage.about(type.aggregate(), type.idAccessor().textOf(aggregateId, eventClass))
+        return OutboxMessage.about(type.aggregate(), type.idAccessor().textOf(aggregateId, eventClass))
                 .type(type.type())
                 .channel(type.channel())
-                .build());
+                .build();
     }
 
-    @Override
-    public Cancellation cancel(OutboxMessage like) {
+    private Cancellation cancelLike(OutboxMessage like) {
         String type = like.type();
         int status = registry.getTransactionStatus();
         if (status != Status.STATUS_ACTIVE && status != Status.STATUS_PREPARING) {
@@ -118,7 +140,10 @@ public class Cancellations implements OutboxSchedule {
             throw e;
         } catch (RuntimeException e) {
             // Some events may be deleted, and after a deadlock the database has undone the transaction's earlier work.
-            registry.setRollbackOnly();
+            // From set 5 on, the guard fails the commit instead, which the caller cannot overlook.
+            if (!deployment.defaults().commitsOnlyWithEvents()) {
+                registry.setRollbackOnly();
+            }
             String message = "The transaction is rolled back: the event " + type + " could not be cancelled"
                     + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
                     + (DatabaseErrors.advisesRetry(e) ? " Retry the whole transaction." : "");

@@ -11,10 +11,12 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.metamodel.Metamodel;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
@@ -22,6 +24,7 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
@@ -41,6 +44,7 @@ import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.HeaderProvider;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.Tenants;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes fired events and appended messages into the caller's transaction. Everything that can be wrong with one event
@@ -87,6 +91,13 @@ public class Capture implements Outbox {
     @Inject
     private FiredTypes fired;
 
+    @Inject
+    private CaptureDeployment deployment;
+
+    private final Set<String> overtakenTypes = ConcurrentHashMap.newKeySet();
+    private DefaultSet defaults;
+    private CommitGuard guard;
+
     private TransactionSynchronizationRegistry registry;
     private EntityManager em;
     private TraceContext trace;
@@ -99,6 +110,8 @@ public class Capture implements Outbox {
     void choose() {
         registry = host.registry();
         em = host.entityManager();
+        defaults = deployment.defaults();
+        guard = new CommitGuard(registry, defaults.commitsOnlyWithEvents());
         Component.TRANSACTIONS.check(registry.getClass());
         // The application's view, since a tenant resolver may keep checkUnit from reaching the provider.
         Component.PROVIDER.check(Capture.class);
@@ -139,14 +152,16 @@ public class Capture implements Outbox {
     public UUID append(OutboxMessage message) {
         try {
             requireTransaction(message.type());
-            return add(message);
-        } catch (OutboxException e) {
-            throw refused(e);
+            return add(message, null);
+        } catch (Throwable e) {
+            refused(message == null ? "null" : message.type(), e);
+            throw e;
         }
     }
 
     /** Writes the events that the thread's transaction has fired so far, instead of at its commit. Flush the EntityManager first. */
     public static void flush(TransactionSynchronizationRegistry registry) {
+        CommitGuard.check(registry);
         if (registry.getResource(KEY) instanceof TransactionCapture capture && capture.hasUnwritten()) {
             capture.writeUntilNothingNewIsFired();
         }
@@ -157,29 +172,72 @@ public class Capture implements Outbox {
         return registry.getResource(KEY) instanceof TransactionCapture capture ? capture.messages() : List.of();
     }
 
-    /** One event that was fired. */
-    void fire(Object event, EventType type) {
+    /** Reserves the place of an event before the application's observers run, which may fire further events or throw. */
+    void open(Object event, EventType type) {
+        if (guard.isActive()) {
+            int place = registry.getResource(KEY) instanceof TransactionCapture capture ? capture.nextPlace() : 0;
+            guard.open(new FireCall(event, type.type(), place, PendingEvent.newId(), Instant.now()));
+        } else if (defaults.commitsOnlyWithEvents()) {
+            try {
+                requireTransaction(type.type());
+            } catch (OutboxException e) {
+                throw refusedEvents.add(e);
+            }
+        }
+    }
+
+    /** Servers log why a commit has failed, so the exception's text is withheld if it could quote a sensitive value. */
+    void observerFailed(Object event, EventType type, Throwable thrown) {
+        Throwable cause = thrown;
+        if (payloads.mayBeSensitive(type, event)) {
+            cause = new OutboxCaptureException(
+                    thrown.getClass().getName() + ", whose text is withheld because the event may be sensitive.");
+            cause.setStackTrace(thrown.getStackTrace());
+        }
+        guard.observerFailed(event, cause);
+    }
+
+    /** Captures a fired event. If the application observes it, its call has been {@linkplain #open opened}. */
+    void fire(Object event, EventType type, boolean observed) {
+        FireCall call = observed ? guard.close(event) : null;
         try {
             requireTransaction(type.type());
             classSettings.checkAtFire(type);
-            add(payloads.message(type, event));
-        } catch (OutboxException e) {
-            throw refused(e);
+            OutboxMessage message = payloads.message(type, event);
+            type.idAccessor().checkAssigned(message.aggregateId(), event.getClass(), defaults.refusesZeroIds());
+            add(message, call);
+        } catch (Throwable e) {
+            refused(type.type(), e);
+            throw e;
         }
     }
 
     /** One event that was fired with {@code fireAsync}. */
     void fireAsync(EventType type) {
-        throw refused(new OutboxTransactionRequiredException("The event " + type.type() + " was fired with fireAsync,"
-                + " which runs outside the transaction. Use fire inside a transaction."));
+        rollBackIfSwallowed();
+        throw refusedEvents.add(
+                new OutboxTransactionRequiredException("The event " + type.type() + " was fired with fireAsync,"
+                        + " which runs outside the transaction. Use fire inside a transaction."));
     }
 
-    private OutboxException refused(OutboxException e) {
-        int status = registry.getTransactionStatus();
-        if ((status == Status.STATUS_ACTIVE || status == Status.STATUS_PREPARING) && isSwallowed()) {
+    CommitGuard guard() {
+        return guard;
+    }
+
+    private void refused(String type, Throwable thrown) {
+        if (thrown instanceof OutboxException refusal) {
+            if (!defaults.commitsOnlyWithEvents()) {
+                rollBackIfSwallowed();
+            }
+            refusedEvents.add(refusal);
+        }
+        guard.refused("the event " + type + " was rejected", thrown);
+    }
+
+    private void rollBackIfSwallowed() {
+        if (guard.isActive() && isSwallowed()) {
             registry.setRollbackOnly();
         }
-        return refusedEvents.add(e);
     }
 
     /**
@@ -210,7 +268,7 @@ public class Capture implements Outbox {
         }
     }
 
-    private UUID add(OutboxMessage given) {
+    private UUID add(OutboxMessage given, @Nullable FireCall call) {
         Scope scope = stores.get(() -> "The event " + given.type() + " was fired");
         OutboxMessage message = QualifiedId.qualify(scope.tenant(), headerProviders.addTo(given));
         SizeLimit.check(message, config.maxPayloadBytes());
@@ -220,15 +278,34 @@ public class Capture implements Outbox {
                     + message.type() + ". Add it to outbox.channels and configure "
                     + MessagingKeys.channel(channel) + "*; the channels are " + config.channels() + ".");
         }
-        PendingEvent event = PendingEvent.of(message, channel, config.shards(), trace);
+        FireCall reserved = defaults.commitsOnlyWithEvents() ? call : null;
+        PendingEvent event = reserved == null
+                ? PendingEvent.of(message, channel, config.shards(), trace)
+                : PendingEvent.of(message, channel, config.shards(), trace, reserved.id(), reserved.time());
         TransactionCapture capture = current(scope);
         scope.tenant().ifPresent(tenant -> {
             TransactionTenant.of(registry).check(em, tenant, () -> "The event " + given.type() + " was fired");
             requireOneStore((Scope) registry.getResource(Scope.class), scope);
         });
-        capture.add(event);
+        if (call != null && reserved == null) {
+            warnIfOvertaken(capture, event, call);
+        }
+        capture.add(event, reserved == null ? capture.nextPlace() : reserved.place());
         fired.add(channel, message);
         return event.id();
+    }
+
+    private void warnIfOvertaken(TransactionCapture capture, PendingEvent event, FireCall call) {
+        if (event.message().ordered()
+                && capture.hasOrderedSince(call.place(), event.aggregate())
+                && overtakenTypes.add(call.type())) {
+            CaptureDeployment.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-107 An observer of the event {0} has fired another event of the same aggregate, which"
+                            + " consumers get first. Set outbox.defaults=5, or give the observer @Priority(3000). This"
+                            + " is logged once for each event type.",
+                    call.type());
+        }
     }
 
     private TransactionCapture current(Scope scope) {

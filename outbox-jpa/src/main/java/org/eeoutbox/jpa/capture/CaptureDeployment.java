@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.capture;
 import jakarta.enterprise.inject.InjectionException;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.CDI;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,12 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.UnsetVariables;
 import org.eeoutbox.internal.log.Log;
@@ -48,6 +52,10 @@ public class CaptureDeployment {
     private final List<EventType> types = new ArrayList<>();
     private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final RefusedEvents refusedEvents = new RefusedEvents();
+    private final ObservedTypes observed = new ObservedTypes();
+    private @Nullable DefaultSet defaults;
+    private @Nullable List<Class<?>> mappedClasses;
+    private UnmarkedEvents unmarked;
     private EventTypes eventTypes;
     private CaptureConfig captureConfig;
     private Optional<ReaderSettings> reader = Optional.empty();
@@ -63,6 +71,48 @@ public class CaptureDeployment {
     public void addType(AnnotatedType<?> type) {
         eventClasses.addAll(EventClasses.shownBy(type));
         used.add(type);
+    }
+
+    /**
+     * Notes one of {@linkplain ObservedTypes#isOfApplication the application's} observers.
+     *
+     * @param insideFire whether it is neither asynchronous nor transactional
+     */
+    public void addObserver(String rawType, boolean insideFire) {
+        observed.add(rawType, insideFire);
+    }
+
+    /** Whether an object of a type could be an outbox event, as far as the added types and the configuration show. */
+    public boolean mayBeEvent(Class<?> type) {
+        return EventClasses.hierarchy(type).stream().anyMatch(each -> each.isAnnotationPresent(Outboxed.class))
+                || Stream.concat(eventClasses.stream(), mappedClasses().stream())
+                        .anyMatch(each -> type.isAssignableFrom(each) || each.isAssignableFrom(type));
+    }
+
+    private List<Class<?>> mappedClasses() {
+        if (mappedClasses == null) {
+            ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
+            try {
+                mappedClasses = MappedEvent.all(ConfigProvider.getConfig(loader)).stream()
+                        .<Class<?>>map(mapped -> EventType.load(mapped, loader))
+                        .toList();
+            } catch (OutboxConfigurationException reportedByTheCheck) {
+                mappedClasses = List.of();
+            }
+        }
+        return mappedClasses;
+    }
+
+    /** Whether the host calls {@link #fired} after the application's observers, rather than at the default priority. */
+    public boolean capturesLast() {
+        return defaults().commitsOnlyWithEvents();
+    }
+
+    DefaultSet defaults() {
+        if (defaults == null) {
+            defaults = DefaultSet.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureDeployment.class)));
+        }
+        return defaults;
     }
 
     /** Reads the classes, the configuration and the outbox's persistence unit, and returns what must fail the deployment. */
@@ -91,8 +141,48 @@ public class CaptureDeployment {
         });
         if (problems.isEmpty()) {
             eventTypes = new EventTypes(types, config);
+            attempt(() -> {
+                defaults = DefaultSet.of(config);
+                unmarked = new UnmarkedEvents(used, types, observed, config);
+                unmarked.checkAtStart();
+            });
         }
         return List.copyOf(problems);
+    }
+
+    /**
+     * Begins the capture of an event, before the application's observers.
+     *
+     * @param ours as for {@link #fired}
+     */
+    public void beforeObservers(Object event, BooleanSupplier ours) {
+        EventType type;
+        try {
+            type = eventTypes.of(event).orElse(null);
+        } catch (OutboxException e) {
+            if (capturesLast() && ours.getAsBoolean()) {
+                throw refused(event.getClass().getName(), e);
+            }
+            return;
+        }
+        // Sets 1 to 4 only warn, for which they must not wait for the start or fail.
+        if (type != null
+                && observed.isObservedInsideFire(event.getClass())
+                && (capturesLast() || capture != null)
+                && ours.getAsBoolean()) {
+            capture(type).open(event, type);
+        }
+    }
+
+    /** Notes what an observer has thrown, as the cause of the commit's failure. Never throws, since that would hide it. */
+    public void observerFailed(Object event, Throwable thrown) {
+        try {
+            if (capturesLast()) {
+                eventTypes.of(event).ifPresent(type -> capture(type).observerFailed(event, type, thrown));
+            }
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not record the exception of an observer.", e);
+        }
     }
 
     /**
@@ -105,20 +195,33 @@ public class CaptureDeployment {
             if (async) {
                 capture(type).fireAsync(type);
             } else {
-                capture(type).fire(event, type);
+                capture(type).fire(event, type, observed.isObservedInsideFire(event.getClass()));
             }
         });
     }
 
     private Optional<EventType> type(Object event, BooleanSupplier ours) {
         try {
+            unmarked.checkAtFire(event.getClass(), ours);
             return eventTypes.of(event).filter(type -> ours.getAsBoolean());
         } catch (OutboxException e) {
             if (!ours.getAsBoolean()) {
                 return Optional.empty();
             }
-            throw refusedEvents.add(e);
+            throw refused(event.getClass().getName(), e);
         }
+    }
+
+    /** Handles a refusal that precedes {@link Capture}, which may not exist yet. */
+    private OutboxException refused(String type, OutboxException refusal) {
+        String what = "the event " + type + " was rejected";
+        Capture ready = capture;
+        if (ready != null) {
+            ready.guard().refused(what, refusal);
+        } else {
+            registryOfThread().ifPresent(registry -> new CommitGuard(registry, capturesLast()).refused(what, refusal));
+        }
+        return refusedEvents.add(refusal);
     }
 
     private Capture capture(EventType type) {
@@ -132,7 +235,7 @@ public class CaptureDeployment {
      * before, and WildFly finds the resources of the outbox's beans on its own threads only.
      */
     public void awaitStart() {
-        if (capture != null || isOfContainer()) {
+        if (capture != null || registryOfThread().isPresent()) {
             return;
         }
         try {
@@ -142,11 +245,12 @@ public class CaptureDeployment {
         }
     }
 
-    private static boolean isOfContainer() {
+    /** Empty on a thread that is not the container's. */
+    private static Optional<TransactionSynchronizationRegistry> registryOfThread() {
         try {
-            return InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry") != null;
+            return Optional.ofNullable(InitialContext.doLookup("java:comp/TransactionSynchronizationRegistry"));
         } catch (NamingException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -155,10 +259,13 @@ public class CaptureDeployment {
         try {
             return CDI.current().select(Capture.class).get();
         } catch (IllegalStateException | InjectionException e) {
-            throw refusedEvents.add(new OutboxConfigurationException(
-                    "The event " + type.type() + " was fired before the outbox had started. Fire it in an observer of"
-                            + " jakarta.enterprise.event.Startup, or later.",
-                    e));
+            throw refused(
+                    type.type(),
+                    new OutboxConfigurationException(
+                            "The event " + type.type()
+                                    + " was fired before the outbox had started. Fire it in an observer of"
+                                    + " jakarta.enterprise.event.Startup, or later.",
+                            e));
         }
     }
 

@@ -13,11 +13,17 @@ import java.util.function.Consumer;
  * Observes every event with any qualifiers. Not made by CDI's configurator: Weld wraps what such an observer throws,
  * and the caller of {@code fire} is to get our exceptions as they are.
  */
-record EventObserver(boolean async, Consumer<EventContext<Object>> consumer) implements ObserverMethod<Object> {
+record EventObserver(boolean async, int priority, Consumer<EventContext<Object>> consumer)
+        implements ObserverMethod<Object> {
 
     @Override
     public void notify(EventContext<Object> context) {
         consumer.accept(context);
+    }
+
+    @Override
+    public int getPriority() {
+        return priority;
     }
 
     @Override

@@ -57,13 +57,15 @@ record EventType(
                         version(mapped),
                         new ConfigReader(config).flag(mapped.key("ordered"), true),
                         Channels.of(mapped, config),
-                        AggregateIdAccessor.of(
-                                eventClass, required(mapped, "aggregate-id"), mapped.key("aggregate-id")),
+                        AggregateIdAccessor.of(eventClass, required(mapped, "aggregate-id"), mapped.key("aggregate-id"))
+                                .allowingZero(
+                                        new ConfigReader(config).flag(mapped.key("allow-zero-id"), false),
+                                        "set '" + mapped.key("allow-zero-id") + "=true'"),
                         new EventHeaders(eventClass),
                         new DueTimes(eventClass, mapped)));
     }
 
-    private static Class<?> load(MappedEvent mapped, ClassLoader loader) {
+    static Class<?> load(MappedEvent mapped, ClassLoader loader) {
         Class<?> eventClass;
         try {
             eventClass = Class.forName(mapped.className(), false, loader);

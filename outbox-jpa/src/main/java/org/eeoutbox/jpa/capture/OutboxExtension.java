@@ -1,14 +1,19 @@
 package org.eeoutbox.jpa.capture;
 
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
@@ -23,6 +28,7 @@ import org.eeoutbox.spi.ApplicationLoader;
 public class OutboxExtension extends CaptureDeployment implements Extension {
 
     private final MissingRelay missingRelay = new MissingRelay();
+    private final EnclosedObservers enclosed = new EnclosedObservers();
 
     <T> void collect(@Observes @WithAnnotations({Outboxed.class, Inject.class}) ProcessAnnotatedType<T> type) {
         addType(type.getAnnotatedType());
@@ -39,12 +45,45 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         }
     }
 
+    <T> void noteObserver(@Observes ProcessObserverMethod<T, ?> found) {
+        ObserverMethod<T> observer = found.getObserverMethod();
+        Class<?> bean = observer.getBeanClass();
+        if (!ObservedTypes.isOfApplication(
+                bean.getName(),
+                observer.getObservedQualifiers().stream()
+                        .map(each -> each.annotationType().getName()))) {
+            return;
+        }
+        Class<?> type = rawType(observer.getObservedType());
+        boolean insideFire = !observer.isAsync() && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS;
+        addObserver(type.getName(), insideFire);
+        // An extension's observers are announced before the event classes and the configuration are known.
+        if (insideFire && !Extension.class.isAssignableFrom(bean) && enclosesObserversOf(type)) {
+            found.setObserverMethod(enclosed.enclose(observer, this::observerFailed));
+        }
+    }
+
+    private boolean enclosesObserversOf(Class<?> type) {
+        try {
+            return mayBeEvent(type) && capturesLast();
+        } catch (OutboxConfigurationException reportedByTheCheck) {
+            return false;
+        }
+    }
+
+    private static Class<?> rawType(Type type) {
+        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+        return raw instanceof Class<?> plain ? plain : Object.class;
+    }
+
     void register(@Observes AfterBeanDiscovery discovery) {
         ClassLoader loader = ApplicationLoader.of(OutboxExtension.class);
         List<OutboxConfigurationException> problems = check(() -> PersistenceUnit.find(loader));
         if (problems.isEmpty()) {
-            observe(discovery, false);
-            observe(discovery, true);
+            discovery.addObserverMethod(new EventObserver(
+                    false, EnclosedObservers.FIRST, event -> beforeObservers(event.getEvent(), () -> isOurs(event))));
+            observe(discovery, false, capturesLast() ? EnclosedObservers.LAST : ObserverMethod.DEFAULT_PRIORITY);
+            observe(discovery, true, ObserverMethod.DEFAULT_PRIORITY);
             missingRelay
                     .warning(
                             loader,
@@ -60,9 +99,9 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
      * Observes all events of the application and takes out ours: an observer per class would miss the classes that the
      * container does not show, and their events would vanish.
      */
-    private void observe(AfterBeanDiscovery discovery, boolean async) {
+    private void observe(AfterBeanDiscovery discovery, boolean async, int priority) {
         discovery.addObserverMethod(
-                new EventObserver(async, event -> fired(event.getEvent(), async, () -> isOurs(event))));
+                new EventObserver(async, priority, event -> fired(event.getEvent(), async, () -> isOurs(event))));
     }
 
     /**

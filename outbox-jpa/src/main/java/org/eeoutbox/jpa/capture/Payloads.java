@@ -7,8 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
@@ -30,7 +32,7 @@ final class Payloads {
 
     /** The protection is that of the application's serializer. */
     Payloads(Protection standard, PayloadFormats formats, Config config) {
-        this.standard = standard;
+        this.standard = standard.checking(new ExposedFieldCheck(config));
         this.formats = formats;
         this.config = config;
         this.firedClasses = new FiredClassCheck(config);
@@ -98,6 +100,19 @@ final class Payloads {
                                 PayloadFormats.CONTENT_TYPE_HEADER,
                                 formatted.format().contentType())
                         .build();
+    }
+
+    /** Whether an event has sensitive content, or cannot be inspected for it. */
+    boolean mayBeSensitive(EventType type, Object event) {
+        try {
+            return formatted(type)
+                    .map(Formatted::protection)
+                    .orElse(standard)
+                    .sensitiveValue(event)
+                    .isPresent();
+        } catch (OutboxException e) {
+            return true;
+        }
     }
 
     private Optional<Formatted> formatted(EventType type) {

@@ -15,14 +15,22 @@ import org.eeoutbox.spi.ShardId;
 record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId shard, Map<String, String> headers) {
 
     static PendingEvent of(OutboxMessage message, String channel, int shards, TraceContext trace) {
-        UUID id = UuidCreator.getTimeOrderedEpoch();
+        return of(message, channel, shards, trace, newId(), Instant.now());
+    }
+
+    static PendingEvent of(
+            OutboxMessage message, String channel, int shards, TraceContext trace, UUID id, Instant time) {
         int shard = shard(message.aggregateType(), message.aggregateId(), shards);
         Map<String, String> headers = new TreeMap<>(message.headers());
         Map<String, String> traced = trace.headers(new TraceContext.Created(message, id.toString(), channel));
         if (length(headers) + length(traced) <= OutboxMessage.MAX_HEADERS) {
             headers.putAll(traced);
         }
-        return new PendingEvent(id, message, Instant.now(), new ShardId(channel, shard), headers);
+        return new PendingEvent(id, message, time, new ShardId(channel, shard), headers);
+    }
+
+    static UUID newId() {
+        return UuidCreator.getTimeOrderedEpoch();
     }
 
     static int shard(String aggregateType, String aggregateId, int shards) {

@@ -1,12 +1,16 @@
 package org.eeoutbox.jpa.capture;
 
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.jpa.payload.ClassChecks;
+import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadFormat;
@@ -40,10 +44,19 @@ final class Protection {
             Optional<? extends PayloadProtector> protector,
             boolean strict,
             MarkedContent content) {
+        this(serializer, protector, strict, content, fields -> {});
+    }
+
+    private Protection(
+            PayloadSerializer serializer,
+            Optional<? extends PayloadProtector> protector,
+            boolean strict,
+            MarkedContent content,
+            Consumer<Collection<ExposedField>> exposedCheck) {
         this.content = content;
         this.protector = protector;
         this.strict = strict;
-        this.inspector = new PayloadInspector(serializer instanceof JsonbPayloadSerializer, strict);
+        this.inspector = new PayloadInspector(serializer instanceof JsonbPayloadSerializer, strict, exposedCheck);
         this.checks = new ClassChecks(serializer, inspector);
         this.serializer = serializer;
         this.protecting = protector.map(found -> new Protecting(serializer, found));
@@ -52,6 +65,11 @@ final class Protection {
     /** The same protection for the payloads of a format. */
     Protection with(PayloadFormat format) {
         return new Protection(format, protector, strict, content);
+    }
+
+    /** Returns a copy that also checks for hidden fields that are published. */
+    Protection checking(ExposedFieldCheck exposed) {
+        return new Protection(serializer, protector, strict, content, exposed::check);
     }
 
     boolean writesWithJsonb() {

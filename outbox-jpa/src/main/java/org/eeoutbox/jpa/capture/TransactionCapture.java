@@ -37,11 +37,16 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     private static final int MOST_ROUNDS = 100;
 
     private final List<PendingEvent> events = new ArrayList<>();
+
+    /** The place of each event, in ascending order. Unlike an index, a place survives a cancellation. */
+    private final List<Integer> places = new ArrayList<>();
+
     private final EntityManager em;
     private final BiFunction<TransactionSql, List<PendingEvent>, EventWriter> writer;
     private final TransactionSynchronizationRegistry registry;
     private Runnable afterCommit = () -> {};
     private int written;
+    private int nextPlace;
     private boolean busy;
     private boolean ended;
     private RuntimeException failure;
@@ -72,7 +77,13 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         }
     }
 
-    void add(PendingEvent event) {
+    /** The place after all events so far, and before all later ones. */
+    int nextPlace() {
+        return nextPlace;
+    }
+
+    /** Adds an event before those that were added since {@link #nextPlace} returned its place. */
+    void add(PendingEvent event, int place) {
         if (ended) {
             registry.setRollbackOnly();
             throw new OutboxTransactionRequiredException(
@@ -80,16 +91,39 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
                             + " was fired too late in its transaction's commit. The transaction is rolled back;"
                             + " fire the event before the commit begins.");
         }
-        events.add(event);
+        int index = indexOf(place);
+        events.add(index, event);
+        places.add(index, place);
+        nextPlace++;
+    }
+
+    /** Whether an ordered event of an aggregate was added since {@link #nextPlace} returned a place. */
+    boolean hasOrderedSince(int place, Aggregate aggregate) {
+        return events.subList(indexOf(place), events.size()).stream()
+                .anyMatch(
+                        event -> event.message().ordered() && event.aggregate().equals(aggregate));
+    }
+
+    private int indexOf(int place) {
+        int index = events.size();
+        while (index > written && places.get(index - 1) >= place) {
+            index--;
+        }
+        return index;
     }
 
     /** Drops an aggregate's scheduled events of a type that are not written yet, and returns their number. */
     int cancel(Aggregate aggregate, String type) {
         int before = events.size();
-        events.subList(written, before)
-                .removeIf(event -> event.message().cancellable()
-                        && event.message().type().equals(type)
-                        && event.aggregate().equals(aggregate));
+        for (int i = before - 1; i >= written; i--) {
+            PendingEvent event = events.get(i);
+            if (event.message().cancellable()
+                    && event.message().type().equals(type)
+                    && event.aggregate().equals(aggregate)) {
+                events.remove(i);
+                places.remove(i);
+            }
+        }
         return before - events.size();
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.host.FiredClasses;
@@ -30,7 +31,12 @@ final class UsedClasses {
         }
     }
 
-    private final FiredClasses fired = new FiredClasses();
+    /** The class as which a consumer reads a channel's payloads, through a parameter without {@link ConsumedEvent}. */
+    record PayloadClass(Class<?> type, String channel, Class<?> consumer) {}
+
+    final FiredClasses fired = new FiredClasses();
+    final Set<PayloadClass> payloadClasses = ConcurrentHashMap.newKeySet();
+
     private final Set<Parameter> consumed = ConcurrentHashMap.newKeySet();
 
     void add(AnnotatedType<?> type) {
@@ -44,6 +50,23 @@ final class UsedClasses {
                 ConsumerSignature consumer = new ConsumerSignature(type.getJavaClass(), List.of(method));
                 Stream.of(method.getGenericParameterTypes())
                         .forEach(each -> addParameter(consumer.resolve(each), consumer.channels()));
+                addPayloadClasses(consumer);
+            }
+        }
+    }
+
+    private void addPayloadClasses(ConsumerSignature consumer) {
+        for (var parameter : consumer.method().getParameters()) {
+            Type type = consumer.resolve(parameter.getParameterizedType());
+            if (type instanceof ParameterizedType generic) {
+                boolean message = generic.getRawType()
+                        .getTypeName()
+                        .equals("org.eclipse.microprofile.reactive.messaging.Message");
+                type = message ? consumer.resolve(generic.getActualTypeArguments()[0]) : generic.getRawType();
+            }
+            if (type instanceof Class<?> plain && !parameter.isAnnotationPresent(ConsumedEvent.class)) {
+                consumer.channels()
+                        .forEach(channel -> payloadClasses.add(new PayloadClass(plain, channel, consumer.beanClass())));
             }
         }
     }

@@ -11,6 +11,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -78,7 +79,7 @@ public final class ClassChecks {
         Class<?> type = event.getClass();
         if (type.isAnonymousClass() || type.isSynthetic()) {
             // No consumer can name it.
-            return new Findings(inspected.omissions(type), List.of());
+            return new Findings(inspected.omissions(type), List.of(), inspected.exposedFields(type));
         }
         Findings declared = findings(type);
         // Only a consumer knows the type arguments. Reading or comparing an entity could use the caller's transaction.
@@ -89,7 +90,7 @@ public final class ClassChecks {
         boolean reported = !walk.problems.isEmpty() || !walk.readProblems.isEmpty();
         return reported || walk.classes.stream().anyMatch(ClassChecks::isEntity)
                 ? declared
-                : new Findings(List.of(), ReadBack.problems(event, inspected));
+                : new Findings(List.of(), ReadBack.problems(event, inspected), List.of());
     }
 
     private static boolean isEntity(Class<?> type) {
@@ -102,6 +103,7 @@ public final class ClassChecks {
             findings.warnings().addAll(serializer.warnings(eventClass));
             if (serializer instanceof InspectedSerializer inspected) {
                 findings.omissions().addAll(inspected.omissions(eventClass));
+                findings.exposed().addAll(inspected.exposedFields(eventClass));
             }
         } catch (ContextNotActiveException e) {
             // A serializer with a narrower scope than the application's cannot be asked yet.
@@ -111,6 +113,7 @@ public final class ClassChecks {
 
     private void report(Findings findings, Function<String, OutboxException> refusal) {
         inspector.report(findings.omissions(), refusal);
+        inspector.checkExposed(findings.exposed());
         inspector.warn(findings.warnings());
     }
 
@@ -119,11 +122,12 @@ public final class ClassChecks {
      *
      * @param omissions what makes its payloads wrong, which strict mode rejects
      * @param warnings what only typed consumers cannot read
+     * @param exposed the hidden fields that are published, each of which also has a warning
      */
-    record Findings(List<String> omissions, List<String> warnings) {
+    record Findings(List<String> omissions, List<String> warnings, List<ExposedField> exposed) {
 
         Findings() {
-            this(new ArrayList<>(), new ArrayList<>());
+            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
 
         boolean isEmpty() {

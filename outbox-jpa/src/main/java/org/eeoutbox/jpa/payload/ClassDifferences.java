@@ -27,11 +27,14 @@ final class ClassDifferences {
 
     /** Whether there is a difference that the application has not accepted. */
     boolean isMistake(Config config) {
+        return !differences.isEmpty() && !isAccepted(type, config);
+    }
+
+    static boolean isAccepted(Class<?> type, Config config) {
         String accepted =
                 new ConfigReader(config).get(Setting.PAYLOAD_ACCEPTED_CLASSES).text();
-        return !differences.isEmpty()
-                && Stream.of(accepted.split(",", -1))
-                        .noneMatch(each -> withDots(each.strip()).equals(withDots(type.getName())));
+        return Stream.of(accepted.split(",", -1))
+                .anyMatch(each -> withDots(each.strip()).equals(withDots(type.getName())));
     }
 
     Mistake inReading() {
@@ -47,7 +50,11 @@ final class ClassDifferences {
                 "JSON-B " + verb + " " + type.getName() + " differently from Jackson: it "
                         + String.join("; it ", differences) + ".",
                 "Either " + String.join(" and ", fixes) + ", or " + ConsumedClassCheck.ADD_JACKSON + endOfFix,
-                "add " + withDots(type.getName()) + " to '" + Setting.PAYLOAD_ACCEPTED_CLASSES.key() + "'");
+                howToAccept(type));
+    }
+
+    static String howToAccept(Class<?> type) {
+        return "add " + withDots(type.getName()) + " to '" + Setting.PAYLOAD_ACCEPTED_CLASSES.key() + "'";
     }
 
     /** A shell would expand the dollar sign in a nested class's name. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ final class GraphWalk {
 
     /** What is written completely, but not as it was meant, or would reach a typed consumer changed. */
     final Set<String> readProblems = new LinkedHashSet<>();
+
+    /** The hidden fields that the payload includes. */
+    final Set<ExposedField> exposed = new LinkedHashSet<>();
 
     /** Describes a Hibernate proxy that JSON-B would write as a bean. */
     @Nullable
@@ -95,6 +99,7 @@ final class GraphWalk {
         }
         problems.addAll(shape.problems);
         readProblems.addAll(shape.warnings);
+        shape.exposed.forEach(exposed::add);
         if (shape.hibernateProxy) {
             proxy = (declared == null ? "it" : declared.origin()) + " holds a Hibernate proxy of the entity "
                     + value.getClass().getSuperclass().getName();

@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.jpa.payload.ClassChecks.Findings;
 
 /** Finds the classes that an event consists of, and reports what JSON-B would get wrong about them. Thread-safe. */
@@ -22,12 +24,19 @@ public final class PayloadInspector {
 
     private final boolean jsonb;
     private final boolean strict;
+    private final Consumer<Collection<ExposedField>> exposedCheck;
     private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
     private final DeclaredTypes declaredTypes = new DeclaredTypes();
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** For the default serializer if {@code jsonb} is set, otherwise for one whose mapping is unknown. */
     public PayloadInspector(boolean jsonb, boolean strict) {
+        this(jsonb, strict, fields -> {});
+    }
+
+    /** Creates one that also passes the hidden fields that are published to a check, which may throw. */
+    public PayloadInspector(boolean jsonb, boolean strict, Consumer<Collection<ExposedField>> exposedCheck) {
+        this.exposedCheck = exposedCheck;
         this.jsonb = jsonb;
         this.strict = strict;
     }
@@ -45,6 +54,7 @@ public final class PayloadInspector {
             Shape shape = shape(part);
             if (!Modifier.isAbstract(part.getModifiers())) {
                 findings.warnings().addAll(shape.warnings);
+                findings.exposed().addAll(shape.exposed);
             }
             // A subclass may add the getters that an abstract class lacks.
             boolean incomplete =
@@ -66,6 +76,7 @@ public final class PayloadInspector {
     public Set<Class<?>> classesOf(Object event) {
         GraphWalk walk = walk(event);
         report(walk.problems, OutboxPayloadException::new);
+        checkExposed(walk.exposed);
         warn(walk.readProblems);
         return walk.classes;
     }
@@ -94,6 +105,10 @@ public final class PayloadInspector {
             throw refusal.apply(String.join(" ", problems) + " Rejected because " + STRICT_KEY + " is true.");
         }
         warn(problems);
+    }
+
+    void checkExposed(Collection<ExposedField> fields) {
+        exposedCheck.accept(fields);
     }
 
     /** Logs each problem once. */

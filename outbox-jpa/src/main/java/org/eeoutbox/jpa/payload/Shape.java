@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,9 @@ final class Shape {
     /** What is probably not written as its author meant. Strict mode accepts it. */
     final List<String> warnings = new ArrayList<>();
 
+    /** The hidden fields that are published. Each also has a warning. */
+    final List<ExposedField> exposed = new ArrayList<>();
+
     /** Whether it is a subclass that Hibernate has generated to load an entity lazily. */
     final boolean hibernateProxy;
 
@@ -90,7 +94,7 @@ final class Shape {
             properties.forEach(property -> addDeclared(type, property));
             initialValues = new InitialValues(type, properties);
             if (!customised) {
-                warnings.addAll(UnpairedAnnotations.of(type, properties));
+                warnings.addAll(UnpairedAnnotations.of(type, properties, exposed));
             }
         }
         EventClasses.hierarchy(type).stream()

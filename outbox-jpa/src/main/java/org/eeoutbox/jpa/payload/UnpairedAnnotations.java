@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.GetterNames;
 import org.eeoutbox.spi.EventClasses;
 
@@ -22,8 +23,8 @@ final class UnpairedAnnotations {
 
     private UnpairedAnnotations() {}
 
-    /** One message for each annotation, with the fix. */
-    static List<String> of(Class<?> type, Collection<Property> properties) {
+    /** Returns one message for each annotation, with the fix, and adds the hidden fields that are published to {@code exposed}. */
+    static List<String> of(Class<?> type, Collection<Property> properties, List<ExposedField> exposed) {
         List<Field> fields = properties.stream()
                 .map(property -> property.field)
                 .filter(Objects::nonNull)
@@ -39,7 +40,7 @@ final class UnpairedAnnotations {
                 Getter unpaired = new Getter(getter, name, annotations(type, getter));
                 fields.stream()
                         .filter(field -> GetterNames.suggestsField(getter, field))
-                        .forEach(field -> warnings.addAll(unpaired.warnings(field)));
+                        .forEach(field -> warnings.addAll(unpaired.warnings(field, exposed)));
             }
         }
         return warnings;
@@ -56,23 +57,30 @@ final class UnpairedAnnotations {
 
     private record Getter(Method method, String property, List<Annotation> annotations) {
 
-        List<String> warnings(Field field) {
+        List<String> warnings(Field field, List<ExposedField> exposed) {
             if (has(JsonbTransient.class)) {
                 return List.of();
             }
             String place = field.getDeclaringClass().getName() + "." + field.getName();
             boolean marked = field.isAnnotationPresent(JsonbTransient.class);
             if (marked || Modifier.isTransient(field.getModifiers())) {
-                return has(JsonbProperty.class)
-                        ? List.of()
-                        : List.of("JSON-B publishes " + place + " although it is "
-                                + (marked ? "@JsonbTransient" : "transient") + causeAndFix("@JsonbTransient")
-                                + " To publish it on purpose, mark the getter @JsonbProperty.");
+                if (has(JsonbProperty.class)) {
+                    return List.of();
+                }
+                ExposedField found = new ExposedField(
+                        field.getDeclaringClass(),
+                        "JSON-B publishes " + place + " although it is " + (marked ? "@JsonbTransient" : "transient")
+                                + cause(),
+                        fix("@JsonbTransient"),
+                        "@JsonbProperty");
+                exposed.add(found);
+                return List.of(found.warning());
             }
             return Stream.of(field.getAnnotations())
                     .filter(this::isLost)
                     .map(annotation -> "@" + annotation.annotationType().getSimpleName())
-                    .map(annotation -> "JSON-B ignores the " + annotation + " of " + place + causeAndFix(annotation))
+                    .map(annotation ->
+                            "JSON-B ignores the " + annotation + " of " + place + cause() + " " + fix(annotation))
                     .toList();
         }
 
@@ -93,8 +101,12 @@ final class UnpairedAnnotations {
             return annotations.stream().anyMatch(annotation::isInstance);
         }
 
-        private String causeAndFix(String annotation) {
-            return ", because it takes " + method.getName() + "() for another property, '" + property + "'. Put "
+        private String cause() {
+            return ", because it takes " + method.getName() + "() for another property, '" + property + "'.";
+        }
+
+        private String fix(String annotation) {
+            return "Put "
                     + annotation + " on that getter (with Lombok, in @Getter(onMethod_ = ...)), or rename the field to "
                     + property + ".";
         }

@@ -20,6 +20,10 @@ class ZeroIdTest {
 
     record Boxed(@AggregateId Long id) {}
 
+    record Till(@AggregateId(allowZero = true) int number) {}
+
+    record OfTill(@AggregateId Till till) {}
+
     record Text(@AggregateId String id) {}
 
     private final Logger logger = Logger.getLogger("org.eeoutbox.capture");
@@ -36,20 +40,23 @@ class ZeroIdTest {
     }
 
     @Test
-    void aPrimitiveZeroIsReportedOnceAndStillUsed() {
+    void aZeroIsReportedOnceAndStillUsed() {
         readTwice(new Primitive(0), "0");
         readTwice(new Wrapped(new OrderId(0)), "0");
+        readTwice(new Boxed(0L), "0");
 
         assertThat(warnings)
                 .satisfiesExactly(
                         first -> assertThat(first).contains("OUTBOX-105", "Primitive", "em.flush()"),
-                        second -> assertThat(second).contains("OUTBOX-105", "Wrapped"));
+                        second -> assertThat(second).contains("OUTBOX-105", "Wrapped"),
+                        third -> assertThat(third).contains("OUTBOX-105", "Boxed", "allowZero"));
     }
 
     @Test
     void anIdThatWasAssignedIsNotReported() {
         readTwice(new Primitive(10), "10");
-        readTwice(new Boxed(0L), "0");
+        readTwice(new Till(0), "0");
+        readTwice(new OfTill(new Till(0)), "0");
         readTwice(new Text("0"), "0");
 
         assertThat(warnings).isEmpty();
@@ -58,5 +65,7 @@ class ZeroIdTest {
     private static void readTwice(Object event, String expected) {
         AggregateIdAccessor accessor = AggregateIdAccessor.of(event.getClass());
         assertThat(List.of(accessor.idOf(event), accessor.idOf(event))).containsOnly(expected);
+        accessor.checkAssigned(expected, event.getClass(), false);
+        accessor.checkAssigned(expected, event.getClass(), false);
     }
 }

@@ -72,14 +72,17 @@ public final class Members {
 
     /** The annotation of one of the {@link #marked} members. An explicit accessor does not inherit its component's. */
     static <A extends Annotation> A annotation(Member member, Class<A> mark) {
+        return findAnnotation(member, mark).orElseThrow();
+    }
+
+    static <A extends Annotation> Optional<A> findAnnotation(Member member, Class<A> mark) {
         Stream<RecordComponent> component = Stream.ofNullable(
                         member.getDeclaringClass().getRecordComponents())
                 .flatMap(Stream::of)
                 .filter(each -> each.getName().equals(member.getName()));
         return Stream.concat(Stream.of((AnnotatedElement) member), component.flatMap(Members::parts))
                 .flatMap(element -> Stream.ofNullable(element.getAnnotation(mark)))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     /** Kotlin's compiler puts an annotation on the field alone. */

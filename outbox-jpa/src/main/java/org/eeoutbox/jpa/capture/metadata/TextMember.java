@@ -101,6 +101,13 @@ public final class TextMember {
         return Members.type(path.get(path.size() - 1));
     }
 
+    /** Whether the member, or one in its value objects, has {@link AggregateId#allowZero}. */
+    public boolean allowsZero() {
+        return path.stream()
+                .flatMap(member -> Members.findAnnotation(member, AggregateId.class).stream())
+                .anyMatch(AggregateId::allowZero);
+    }
+
     /** Reads this member of an event as text. Null if the member or the content of a value object is null. */
     @Nullable
     public String read(Object event, String purpose) {

@@ -1,13 +1,17 @@
 package org.eeoutbox.it.classes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.json.bind.annotation.JsonbTransient;
 import lombok.Data;
 import lombok.Getter;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.payload.ClassChecks;
+import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.PayloadInspector;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +39,23 @@ public class HiddenFlagTest extends EventClassFixture {
 
         @JsonbTransient
         private boolean renamed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void set5RefusesIt(boolean jsonb) {
+        PayloadSerializer serializer = jsonb ? new JsonbPayloadSerializer() : new JacksonPayloads();
+        Config config = new SmallRyeConfigBuilder()
+                .withDefaultValue("outbox.defaults", "5")
+                .build();
+        ClassChecks checks =
+                new ClassChecks(serializer, new PayloadInspector(jsonb, true, new ExposedFieldCheck(config)::check));
+
+        checks.deployed(Fixed.class);
+
+        assertThatThrownBy(() -> checks.deployed(Exposed.class))
+                .hasMessageContainingAll("Exposed.isBlocked", "onMethod_");
+        assertThatThrownBy(() -> checks.fired(new Exposed())).hasMessageContaining("Exposed.isBlocked");
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ public class Deposits {
     static final int EACH = 20;
 
     @Outboxed(aggregate = "account", type = "account.deposited", channel = "deposits")
-    public record Deposited(@AggregateId int account, int number) {}
+    public record Deposited(@AggregateId(allowZero = true) int account, int number) {}
 
     @PersistenceContext
     EntityManager em;

@@ -135,7 +135,7 @@ abstract class CallbackContract {
         interceptor.run(() -> touched.fire(new WidgetTouched("w1", "nest 3")));
         assertThat(captured())
                 .extracting(payload -> payload.replaceAll(".*from\":\"([^\"]*)\".*", "$1"))
-                .containsExactlyInAnyOrder("nest 3", "nest 2", "nest 1", "nest 0", "innermost");
+                .containsExactly("nest 3", "nest 2", "nest 1", "nest 0", "innermost");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import jakarta.inject.Inject;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.UserTransaction;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +23,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
-import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.tests.Entities;
@@ -39,20 +38,11 @@ import org.junit.jupiter.api.Test;
  * What a transaction leaves in the table, with the relay off. The unit's pool has one connection, so every test here
  * also shows that capture needs no second one.
  */
-abstract class CaptureContract extends CapturedRows {
+abstract class CaptureContract extends FireContract {
 
     /** Both are 02:30 in the server's time zone. */
     private static final List<Instant> REPEATED_HOUR =
             List.of(Instant.parse("2026-10-25T00:30:00.123456Z"), Instant.parse("2026-10-25T01:30:00.123456Z"));
-
-    @Inject
-    Shop shop;
-
-    @Inject
-    Outbox outbox;
-
-    @Inject
-    OutboxSchedule schedule;
 
     @Inject
     Entities entities;
@@ -65,7 +55,7 @@ abstract class CaptureContract extends CapturedRows {
                 .outbox()
                 .classes(CaptureContract.class, TestWar.class, Entities.class)
                 .classes(Shops.CLASSES)
-                .classes(CapturedRows.class)
+                .classes(CapturedRows.class, FireContract.class, Reviews.class)
                 .unit(Server.current().singleConnection())
                 .config("outbox.schema", "create")
                 .config("outbox.relay", "off");
@@ -382,18 +372,8 @@ abstract class CaptureContract extends CapturedRows {
         assertThatThrownBy(() -> outbox.append(message))
                 .isInstanceOf(OutboxPayloadException.class)
                 .hasMessageContaining("headers");
-        transaction.commit();
+        assertThatThrownBy(transaction::commit).isInstanceOf(RollbackException.class);
         assertNothing();
-    }
-
-    @Test
-    void whoCatchesARefusalCommitsWithoutThatEvent() throws Exception {
-        transaction.begin();
-        shop.fireWithoutTransaction(new OrderPlaced("1", BigDecimal.ONE, "kept"));
-        assertThatThrownBy(() -> shop.fireWithoutTransaction(new Unserialisable()))
-                .isInstanceOf(OutboxPayloadException.class);
-        transaction.commit();
-        assertThat(onlyRow().payload()).contains("kept");
     }
 
     private static OutboxMessage.Builder clockStruck() {

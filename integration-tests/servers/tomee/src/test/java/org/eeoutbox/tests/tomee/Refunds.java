@@ -1,9 +1,11 @@
 package org.eeoutbox.tests.tomee;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -49,13 +51,19 @@ public class Refunds {
         granted.fire(new Granted(request.customer(), request.refund()));
     }
 
+    public void review(@Observes @Priority(Integer.MAX_VALUE) Granted event, BeanManager injected) {
+        if (event.refund().equals("vetoed")) {
+            throw new IllegalStateException("Vetoed by the review");
+        }
+    }
+
     @POST
     @Path("direct/{refund}")
     @Transactional
     public void grantOrDecline(@PathParam("refund") String refund, @QueryParam("customer") String customer) {
         try {
             granted.fire(new Granted(customer, refund));
-        } catch (OutboxException e) {
+        } catch (OutboxException | IllegalStateException e) {
             note(refund, "declined");
         }
     }

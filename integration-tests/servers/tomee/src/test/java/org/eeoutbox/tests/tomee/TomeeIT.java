@@ -75,10 +75,13 @@ class TomeeIT {
     }
 
     @Test
-    void aRejectionThatTheCallerCatchesLetsTheTransactionCommit() throws Exception {
-        assertThat(server.post("refunds/direct/caught", "")).isEqualTo(204);
+    void anExceptionThatTheCallerCatchesFailsTheCommit() throws Exception {
+        assertThat(server.post("refunds/direct/caught", "")).isEqualTo(500);
+        assertThat(server.post("refunds/direct/vetoed?customer=ada", "")).isEqualTo(500);
 
-        assertThat(steps("caught")).containsExactly("declined");
+        assertThat(steps("caught")).isEmpty();
+        assertThat(steps("vetoed")).isEmpty();
+        assertThat(server.logText()).contains("Vetoed by the review");
     }
 
     private static void awaitDeliveries() {
