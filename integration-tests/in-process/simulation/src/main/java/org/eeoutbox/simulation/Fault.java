@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param source the product's file
  * @param faulty the content of that file with the mistake in it
+ * @param options those that the simulation needs to find it, each from a line {@code option:}
  */
-record Fault(String name, Path source, String faulty) {
+record Fault(String name, Path source, String faulty, List<String> options) {
 
     static final String SUFFIX = ".fault";
 
@@ -32,14 +33,21 @@ record Fault(String name, Path source, String faulty) {
                     + ". Correct the lines 'find:' and 'replace:'.");
         }
         String name = file.getFileName().toString().replace(SUFFIX, "");
-        return new Fault(name, source, text.replace(find, field(file, lines, "replace:")));
+        return new Fault(name, source, text.replace(find, field(file, lines, "replace:")), values(lines, "option:"));
     }
 
     private static String field(Path file, List<String> lines, String key) {
-        List<String> found = lines.stream().filter(line -> line.startsWith(key)).toList();
+        List<String> found = values(lines, key);
         if (found.size() != 1) {
             throw new IllegalArgumentException(file + " must have one line that begins with '" + key + "'.");
         }
-        return found.get(0).substring(key.length()).strip();
+        return found.get(0);
+    }
+
+    private static List<String> values(List<String> lines, String key) {
+        return lines.stream()
+                .filter(line -> line.startsWith(key))
+                .map(line -> line.substring(key.length()).strip())
+                .toList();
     }
 }

@@ -34,6 +34,7 @@ final class Node {
     /** The relay's clock runs so much faster, so that a call of a tenth of a second outlasts its claim. */
     private static final int SPEED = 10;
 
+    private static final long ORIGIN = System.nanoTime();
     private static final ThreadLocal<@Nullable Node> CURRENT = new ThreadLocal<>();
 
     final Link link = new Link();
@@ -64,8 +65,9 @@ final class Node {
                         world.site().source(),
                         this::newThread,
                         this::recording,
-                        SPEED,
-                        world.conditions()::consumerNanoTime)
+                        () -> (System.nanoTime() - ORIGIN) * SPEED,
+                        world.conditions()::consumerNanoTime,
+                        SimulatedHost.SHORT_LEASE)
                 .start();
         running = node;
         if (!world.settings().local()) {

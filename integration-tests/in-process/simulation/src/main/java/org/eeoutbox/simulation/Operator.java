@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.operations.AggregateKey;
+import org.eeoutbox.operations.Erasure;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -91,9 +93,14 @@ final class Operator {
 
     void erase(String aggregate) {
         AggregateKey key = new AggregateKey(Settings.CHANNEL, Producer.typeOf(aggregate), storedId(aggregate));
-        perform(
-                world.history().step(Kind.ERASE).aggregate(aggregate),
-                () -> operations.erase(key, true, WHY).done());
+        recordResult(world.history().step(Kind.ERASE).aggregate(aggregate), () -> {
+            Erasure erasure = operations.erase(key, true, WHY);
+            if (erasure.done()) {
+                return Step.Result.OK;
+            }
+            // It is incomplete if a copy was parked meanwhile, but has removed the older rows.
+            return erasure.rows().isEmpty() ? Step.Result.FAILED : Step.Result.UNKNOWN;
+        });
     }
 
     /** Replays what one aggregate has published on one channel, which may be that of a consumer's copies. */
@@ -195,9 +202,13 @@ final class Operator {
     }
 
     private void perform(Step step, BooleanSupplier operation) {
+        recordResult(step, () -> operation.getAsBoolean() ? Step.Result.OK : Step.Result.FAILED);
+    }
+
+    private void recordResult(Step step, Supplier<Step.Result> operation) {
         step.begin();
         try {
-            step.end(operation.getAsBoolean() ? Step.Result.OK : Step.Result.FAILED);
+            step.end(operation.get());
         } catch (OutboxStoreException e) {
             // A deadlock, for example.
             step.end(Step.Result.UNKNOWN);

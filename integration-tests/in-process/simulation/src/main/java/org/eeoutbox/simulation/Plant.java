@@ -114,6 +114,7 @@ final class Plant implements Callable<Integer> {
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(
                 List.of("-cp", classes + File.pathSeparator + CLASS_PATH, Simulation.class.getName(), "--fail-fast"));
+        command.addAll(fault.options());
         Path log = LOGS.resolve(fault.name() + ".log");
         long start = System.nanoTime();
         int exit = new ProcessBuilder(command)

@@ -27,8 +27,8 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
     private static final int PARK_SLOWER_THAN_MILLIS = 100;
-    private static final String CONSUMER = "outbox.consumer." + CHANNEL + ".";
-    private static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
+    static final String CONSUMER = "outbox.consumer." + CHANNEL + ".";
+    static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
 
     /** What all applications on the tables agree on. */
     static final Map<String, String> COMMON = Map.of(

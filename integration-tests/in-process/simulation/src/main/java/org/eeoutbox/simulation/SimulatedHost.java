@@ -1,5 +1,6 @@
 package org.eeoutbox.simulation;
 
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -14,21 +15,19 @@ import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.spi.OutboxStore;
 
-/**
- * Runs a node without a server and without connectors.
- *
- * @param speed how much faster the relay's clock runs
- */
+/** Runs a node without a server and without connectors. */
 record SimulatedHost(
         Application application,
         DataSource source,
         ThreadFactory threads,
         UnaryOperator<Destinations> recording,
-        int speed,
-        LongSupplier consumerClock)
+        LongSupplier relayClock,
+        LongSupplier consumerClock,
+        Duration peerLease)
         implements Host {
 
-    private static final long ORIGIN = System.nanoTime();
+    /** A start waits for one lease if the nodes' consumers differ. */
+    static final Duration SHORT_LEASE = Duration.ofMillis(200);
 
     org.eeoutbox.relay.node.Node start() {
         return application.call(() -> org.eeoutbox.relay.node.Node.start(
@@ -42,7 +41,7 @@ record SimulatedHost(
 
     @Override
     public long nanoTime() {
-        return (System.nanoTime() - ORIGIN) * speed;
+        return relayClock.getAsLong();
     }
 
     /** The calls hang in real time, and the oracle measures timeouts and requested waits in it. */

@@ -77,6 +77,9 @@ public final class Simulation implements Callable<Integer> {
     @Option(names = "--outages", description = "run only those of the seeds that are made for outages of a service")
     boolean outages;
 
+    @Option(names = "--releases", description = "make rolling releases and rollbacks of consumers instead, with kills")
+    boolean releases;
+
     @Option(names = "--fail-fast", description = "stop at the first seed that breaks a promise")
     boolean failFast;
 
@@ -120,10 +123,12 @@ public final class Simulation implements Callable<Integer> {
                 System.exit(1);
             }
         });
-        System.out.println(
-                unreached().isEmpty()
-                        ? "Every outcome was reached."
-                        : "Outcomes that no seed has reached: " + unreached());
+        if (!releases) {
+            System.out.println(
+                    unreached().isEmpty()
+                            ? "Every outcome was reached."
+                            : "Outcomes that no seed has reached: " + unreached());
+        }
         System.out.printf(
                 Locale.ROOT,
                 "%d runs of the seeds %d to %d on %s in %d s: %d failed%n",
@@ -187,7 +192,7 @@ public final class Simulation implements Callable<Integer> {
                     run(seed, site)
                             .ifPresent(report -> reports.accept("Seed " + seed + ": " + report
                                     + "Repeat it: bin/simulate --from " + seed + " --seeds 1 --times 20 --db "
-                                    + database() + "\n"));
+                                    + database() + (releases ? " --releases" : "") + "\n"));
                     if (finished.incrementAndGet() % 500 == 0) {
                         System.err.println(finished.get() + " runs ...");
                     }
@@ -199,11 +204,12 @@ public final class Simulation implements Callable<Integer> {
 
     private Optional<String> run(long seed, Site site) {
         try {
-            return new Run(seed, site).run(whole ? Integer.MAX_VALUE : HISTORY_LINES, reached);
+            int lines = whole ? Integer.MAX_VALUE : HISTORY_LINES;
+            return releases ? new ReleaseRun(seed, site).run(lines) : new Run(seed, site).run(lines, reached);
         } catch (RuntimeException e) {
             StringWriter trace = new StringWriter();
             e.printStackTrace(new PrintWriter(trace));
-            return Optional.of("it could not be run\n" + Deployments.of(seed) + "\n" + trace);
+            return Optional.of("it could not be run\n" + (releases ? "" : Deployments.of(seed) + "\n") + trace);
         }
     }
 

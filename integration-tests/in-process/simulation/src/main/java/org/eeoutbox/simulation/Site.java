@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A database and the applications on it, for one run after the other. Confined to one thread. */
 final class Site implements AutoCloseable {
 
-    private record Version(Settings settings, Set<Consumer> consumers) {}
+    private record Version(Map<String, String> config, Set<Class<?>> beans) {}
 
     private final Database database;
 
@@ -74,18 +74,21 @@ final class Site implements AutoCloseable {
     }
 
     Application application(Settings settings, Set<Consumer> consumers) {
-        return deployed.computeIfAbsent(new Version(settings, Set.copyOf(consumers)), version -> {
-            List<Class<?>> beans = new ArrayList<>();
-            consumers.forEach(consumer -> beans.add(Beans.of(consumer)));
-            beans.add(Beans.Recorder.class);
-            if (settings.hasTenants()) {
-                beans.add(Beans.ShopTenants.class);
-            }
-            if (settings.firesRefunds()) {
-                beans.add(Beans.FiresRefunds.class);
-            }
-            return new Application(database, settings.config(consumers), beans);
-        });
+        List<Class<?>> beans = new ArrayList<>();
+        consumers.forEach(consumer -> beans.add(Beans.of(consumer)));
+        beans.add(Beans.Recorder.class);
+        if (settings.hasTenants()) {
+            beans.add(Beans.ShopTenants.class);
+        }
+        if (settings.firesRefunds()) {
+            beans.add(Beans.FiresRefunds.class);
+        }
+        return application(settings.config(consumers), beans);
+    }
+
+    Application application(Map<String, String> config, List<Class<?>> beans) {
+        return deployed.computeIfAbsent(
+                new Version(config, Set.copyOf(beans)), version -> new Application(database, config, beans));
     }
 
     void undeploy() {

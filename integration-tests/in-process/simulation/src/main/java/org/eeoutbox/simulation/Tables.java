@@ -52,6 +52,7 @@ final class Tables {
             "rollout",
             "served",
             "node",
+            "node_consumer",
             "call");
 
     private interface Mapper<T> {
@@ -166,6 +167,18 @@ final class Tables {
                 "UPDATE outbox_waiting SET available_at = occurred_at WHERE error_kind = ? AND id = ?",
                 row.errorKind(),
                 requireNonNull(storedIds.get(row.id())));
+    }
+
+    /** Lets the minute pass for which a killed node counts as running. */
+    void expireNode(UUID node) {
+        if (query("SELECT id FROM outbox_node", this::id).contains(node)) {
+            update(
+                    source,
+                    "UPDATE outbox_node SET seen_at = seen_at - INTERVAL '2' MINUTE WHERE id = ?",
+                    requireNonNull(storedIds.get(node)));
+        } else {
+            throw new IllegalStateException("The killed node " + node + " has recorded a clean stop.");
+        }
     }
 
     private <T> List<T> query(String query, Mapper<T> mapper) {

@@ -13,4 +13,10 @@ class LongSimulationIT {
     void consumingKeepsItsPromises(Product db, long from, int seeds) throws Exception {
         assertThat(SimulationIT.failures(db, from, seeds)).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"H2, 12, 48", "POSTGRESQL, 60, 12", "MYSQL, 72, 12"})
+    void aRunningConsumerMissesNothingDuringReleases(Product db, long from, int seeds) throws Exception {
+        assertThat(SimulationIT.failuresOfReleases(db, from, seeds)).isEmpty();
+    }
 }

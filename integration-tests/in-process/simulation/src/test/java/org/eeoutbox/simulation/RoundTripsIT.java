@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -55,6 +58,12 @@ class RoundTripsIT {
     private static final Databases POSTGRESQL = new Databases(Databases.Product.POSTGRESQL);
 
     private static final DriverCalls CALLS = new DriverCalls();
+
+    /** On a server the heartbeats renew the list of nodes, and most of these tests have none. */
+    private static final Duration LEASE = Duration.ofHours(1);
+
+    /** Measured by running the same test with the jars of release 10. */
+    private static final int IDLE_ROUND_TRIPS_OF_RELEASE_10 = 150;
 
     private Database database;
     private Application application;
@@ -139,7 +148,36 @@ class RoundTripsIT {
                 .contains("PostgreSQL has aborted its transaction");
     }
 
+    @Test
+    void anIdleNodesHeartbeatsSendNoMoreThanInRelease10() throws SQLException {
+        AtomicLong clock = new AtomicLong();
+        deploy("park", clock::get);
+        idleForAMinute(clock);
+
+        CALLS.begin();
+        idleForAMinute(clock);
+
+        assertThat(CALLS.recorded())
+                .filteredOn(call -> !call.equals("validation"))
+                .hasSizeBetween(60, IDLE_ROUND_TRIPS_OF_RELEASE_10);
+    }
+
+    private void idleForAMinute(AtomicLong clock) {
+        Runnable heartbeats = () -> {
+            for (int second = 0; second < 60; second++) {
+                clock.addAndGet(Duration.ofSeconds(1).toNanos());
+                node.tick();
+                node.report();
+            }
+        };
+        CompletableFuture.runAsync(heartbeats, task -> newThread(task).start()).join();
+    }
+
     private void deploy(String onFailure) throws SQLException {
+        deploy(onFailure, System::nanoTime);
+    }
+
+    private void deploy(String onFailure, LongSupplier clock) throws SQLException {
         database = POSTGRESQL.create(CALLS::through);
         try (Connection connection = database.source().getConnection()) {
             Sql.verbatim(connection).execute("CREATE TABLE effect (name text)");
@@ -161,7 +199,7 @@ class RoundTripsIT {
                         onFailure),
                 List.of(Placed.class, Shop.class));
         node = new SimulatedHost(
-                        application, database.source(), this::newThread, UnaryOperator.identity(), 1, System::nanoTime)
+                        application, database.source(), this::newThread, UnaryOperator.identity(), clock, clock, LEASE)
                 .start();
         node.startConsumers();
     }

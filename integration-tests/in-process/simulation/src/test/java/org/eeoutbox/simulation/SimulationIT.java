@@ -25,14 +25,31 @@ class SimulationIT {
         assertThat(failures(Product.H2, FIRST_SEEDS, remaining)).isEmpty();
     }
 
+    @Test
+    @Tag("smoke")
+    void aRunningConsumerMissesNothingDuringReleases() throws Exception {
+        assertThat(failuresOfReleases(Product.H2, 0, FIRST_SEEDS)).isEmpty();
+    }
+
+    static List<String> failuresOfReleases(Product db, long from, int seeds) throws Exception {
+        Simulation simulation = new Simulation();
+        simulation.releases = true;
+        return run(simulation, db, from, seeds);
+    }
+
     static List<String> failures(Product db, long from, int seeds) throws Exception {
         Simulation simulation = new Simulation();
+        List<String> reports = run(simulation, db, from, seeds);
+        System.out.println("Outcomes that no seed has reached: " + simulation.unreached());
+        return reports;
+    }
+
+    private static List<String> run(Simulation simulation, Product db, long from, int seeds) throws Exception {
         simulation.db = db;
         simulation.from = from;
         simulation.seeds = seeds;
         List<String> reports = new CopyOnWriteArrayList<>();
         assertThat(simulation.run(reports::add)).isEqualTo(seeds);
-        System.out.println("Outcomes that no seed has reached: " + simulation.unreached());
         return reports;
     }
 }

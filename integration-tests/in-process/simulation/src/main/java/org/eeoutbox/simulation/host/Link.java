@@ -11,13 +11,25 @@ import javax.sql.DataSource;
 /** One node's way to the database, which can be cut. It applies to the threads that have entered it. Thread-safe. */
 public final class Link {
 
-    private static final ThreadLocal<Link> CURRENT = ThreadLocal.withInitial(Link::new);
+    private static final ThreadLocal<Link> INHERITED = new InheritableThreadLocal<>() {
+        @Override
+        protected Link initialValue() {
+            return new Link();
+        }
+    };
+    private static final ThreadLocal<Link> CURRENT = ThreadLocal.withInitial(INHERITED::get);
 
     private volatile boolean cut;
 
     /** Applies this link to the connections that the current thread takes from now on. */
     public void enter() {
         CURRENT.set(this);
+    }
+
+    /** Also applies this link to the threads that the current one creates, such as the one that records a node's stop. */
+    public void enterWithNewThreads() {
+        enter();
+        INHERITED.set(this);
     }
 
     /** While it is cut, new connections, statements and commits fail. */

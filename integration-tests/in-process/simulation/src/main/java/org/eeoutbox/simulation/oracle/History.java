@@ -3,7 +3,10 @@ package org.eeoutbox.simulation.oracle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** What has happened in one run, by a logical clock that all threads share. Thread-safe. */
 public final class History {
@@ -67,5 +70,26 @@ public final class History {
                 && step.consumer == null
                 && step.isAbout(event)
                 && step.result == Step.Result.OK);
+    }
+
+    /** Prints what concerns a violation, in at most {@code limit} lines. */
+    public String shortened(Violation violation, List<Effect> effects, int limit) {
+        Map<Long, String> lines = new TreeMap<>();
+        where(step -> isRelevant(step.aggregate, violation)).forEach(step -> lines.put(step.start, step.toString()));
+        effects.stream()
+                .filter(effect -> isRelevant(effect.event().aggregate(), violation))
+                .forEach(effect -> lines.put(effect.tick(), effect.toString()));
+        List<String> all = new ArrayList<>(lines.values());
+
+        if (all.size() > limit) {
+            int omitted = all.size() - limit;
+            all.subList(limit * 3 / 4, limit * 3 / 4 + omitted).clear();
+            all.add(limit * 3 / 4, "            (" + omitted + " more steps)");
+        }
+        return all.stream().collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static boolean isRelevant(String aggregate, Violation violation) {
+        return aggregate.isEmpty() || violation.aggregate().isEmpty() || aggregate.equals(violation.aggregate());
     }
 }

@@ -3,13 +3,9 @@ package org.eeoutbox.simulation.oracle;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Step.Kind;
 
@@ -230,24 +226,6 @@ public final class Oracle {
 
     /** The steps and effects of the violation's aggregate and those of no aggregate, without the middle of a long history. */
     public String shortened(Violation violation, int limit) {
-        Map<Long, String> lines = new TreeMap<>();
-        facts.history()
-                .where(step -> isRelevant(step.aggregate, violation))
-                .forEach(step -> lines.put(step.start, step.toString()));
-        facts.stored().stream()
-                .filter(effect -> isRelevant(effect.event().aggregate(), violation))
-                .forEach(effect -> lines.put(effect.tick(), effect.toString()));
-        List<String> all = new ArrayList<>(lines.values());
-
-        if (all.size() > limit) {
-            int omitted = all.size() - limit;
-            all.subList(limit * 3 / 4, limit * 3 / 4 + omitted).clear();
-            all.add(limit * 3 / 4, "            (" + omitted + " more steps)");
-        }
-        return all.stream().collect(Collectors.joining("\n", "", "\n"));
-    }
-
-    private static boolean isRelevant(String aggregate, Violation violation) {
-        return aggregate.isEmpty() || violation.aggregate().isEmpty() || aggregate.equals(violation.aggregate());
+        return facts.history().shortened(violation, facts.stored(), limit);
     }
 }
