@@ -90,9 +90,24 @@ final class Membership {
      * @param poll makes the relays poll, since the server's timers may have stopped
      */
     void handOver(Duration timeout, Runnable poll) {
-        if (peers.differ() && !timeout.isZero()) {
+        if (timeout.isZero()) {
+            return;
+        }
+        if (peers.isExpired()) {
+            // With a slow heartbeat or suspended timers, an idle node may not have noticed the release.
+            StopTask.run(this::readPeers);
+        }
+        if (peers.differ()) {
             local.claimOnlyCopies();
             StopTask.run(() -> leaveAndDrain(poll), timeout);
+        }
+    }
+
+    private void readPeers() {
+        try {
+            peers.poll();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not read the list of nodes.", e);
         }
     }
 
