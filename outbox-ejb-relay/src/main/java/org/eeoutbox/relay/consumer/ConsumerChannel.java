@@ -189,7 +189,7 @@ public final class ConsumerChannel {
      * Handles an event whose type one consumer does not accept. If no consumer of the channel accepts it, throws or
      * logs, depending on {@code unknown-types}.
      */
-    void checkUnknownType(TypedConsumer consumer, EventMetadata event, LogLimiter limiter) {
+    public void checkUnknownType(TypedConsumer consumer, EventMetadata event, LogLimiter limiter) {
         if (methods().anyMatch(each -> each.selector().select(event).isPresent())) {
             return;
         }

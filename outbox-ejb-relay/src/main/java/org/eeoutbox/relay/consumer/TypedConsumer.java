@@ -150,12 +150,8 @@ public final class TypedConsumer {
                 .findFirst();
     }
 
-    /**
-     * Prepares a call for each method that accepts an event. May block on a schema registry.
-     *
-     * @param limiter limits the log messages about unknown event types
-     */
-    public Selection select(Envelope received, TenantScope tenant, Attempt attempt, LogLimiter limiter) {
+    /** Prepares a call for each method that accepts an event. May block on a schema registry. */
+    public Selection select(Envelope received, TenantScope tenant, Attempt attempt) {
         Envelope event = channel.open(withKnownId(unwrap(received), tenant));
         Envelope deserialized = null;
         List<Call> calls = new ArrayList<>(1);
@@ -176,9 +172,6 @@ public final class TypedConsumer {
                 keyed++;
             }
             calls.add(prepare(method, choice, taken, attempt));
-        }
-        if (calls.isEmpty()) {
-            channel.checkUnknownType(this, event.metadata(), limiter);
         }
         return new Selection(event, calls, keyed);
     }

@@ -81,7 +81,7 @@ public final class ChannelDeliveries {
                     admission,
                     consumer.policy().isolation(),
                     new IsolationLog(channel.name(), consumer.name(), limiter));
-            all.add(new Recipient(consumer, parking, isolation, classifier, observers, limiter));
+            all.add(new Recipient(consumer, parking, isolation, classifier, observers, peerCopies, limiter));
         }
         this.recipients = List.copyOf(all);
     }
@@ -169,22 +169,24 @@ public final class ChannelDeliveries {
     /** The copy to park for a consumer under {@code name}, which is its present name or a former one. */
     OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate) {
         return ParkedCopy.of(
-                Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event.metadata()));
+                Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event));
     }
 
     /** The header that says why a consumer gets a copy. */
-    private Map.Entry<String, String> purpose(Recipient consumer, EventMetadata event) {
-        Optional<String> method = consumer.methodFor(event);
+    private Map.Entry<String, String> purpose(Recipient consumer, Envelope event) {
+        Optional<String> method = consumer.methodFor(event.metadata());
         if (method.isPresent()) {
             return Map.entry(ParkedCopy.METHOD, method.get());
         }
         for (Recipient other : recipients) {
-            if (other.methodFor(event).isPresent()) {
+            if (other.methodFor(event.metadata()).isPresent()) {
                 return Map.entry(ParkedCopy.TAKEN_BY, other.name());
             }
         }
-        return Map.entry(
-                ParkedCopy.UNKNOWN_TO,
+        if (peerCopies.isTakenElsewhere(event)) {
+return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_PEER);
+}
+return Map.entry( ParkedCopy.UNKNOWN_TO,
                 ParkedCopy.names(recipients.stream().map(Recipient::name).toList()));
     }
 

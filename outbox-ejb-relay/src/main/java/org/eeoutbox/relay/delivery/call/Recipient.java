@@ -43,7 +43,8 @@ public final class Recipient {
     private final ConsumerIsolation isolation;
     private final CallFailureClassifier classifier;
     private final ConsumerObservers observers;
-    private final LogLimiter limiter;
+    private final PeerCopies peerCopies;
+private final LogLimiter limiter;
     private final CallLog log;
     private final LateFailures lateFailures;
     private volatile boolean paused;
@@ -55,14 +56,15 @@ public final class Recipient {
             ConsumerIsolation isolation,
             CallFailureClassifier classifier,
             List<CallObserver> observers,
-            LogLimiter limiter) {
+            PeerCopies peerCopies, LogLimiter limiter) {
         this.consumer = consumer;
         this.parking = parking;
         this.isolation = isolation;
         this.lateFailures = new LateFailures(isolation::now);
         this.classifier = classifier;
         this.observers = new ConsumerObservers(consumer, observers);
-        this.limiter = limiter;
+        this.peerCopies = peerCopies;
+this.limiter = limiter;
         this.log = new CallLog(consumer, limiter);
     }
 
@@ -149,7 +151,11 @@ public final class Recipient {
 
     /** Prepares the calls of the methods that take an event. May block. */
     public TypedConsumer.Selection select(Envelope event, TenantScope tenant, Attempt attempt) {
-        return consumer.select(event, tenant, attempt, limiter);
+        TypedConsumer.Selection selection = consumer.select(event, tenant, attempt);
+if (selection.calls().isEmpty() && !peerCopies.isTakenElsewhere(event)) {
+consumer.channel().checkUnknownType(consumer, selection.event().metadata(), limiter);
+}
+return selection;
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */

@@ -123,8 +123,26 @@ abstract class RollingReleaseContract extends Releases {
         assertNothingToDo(old, next);
     }
 
-    @Test
-    void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
+    @ParameterizedTest
+@CsvSource({"LOCAL, auto", "LOOPBACK, auto", "LOOPBACK, fail"})
+void aTypeThatOnlyAnotherNodeTakesIsNeitherSkippedNorFailed(Source source, String unknownTypes) throws SQLException {
+use(source);
+settings.put("outbox.consumer.orders.unknown-types", unknownTypes);
+Release old = start(Mails.class);
+Release next = start(Mails.class, LedgerOfPayments.class);
+
+deliverOn(old);
+Deployed.eventually(() -> effectsOf("mailer ").size() == ORDERS.size());
+assertThat(unpublished()).containsOnly("orders@ledger");
+next.node().startHeartbeats();
+
+assertSteps("ledger", 2);
+assertThat(logged("OUTBOX-329")).isEmpty();
+assertThat(logged("OUTBOX-322")).isEmpty();
+}
+
+@Test
+void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
         Release old = start(Ledger.class);
         Release next = start(Ledger.class, Mails.class);
         deliverOn(old);
