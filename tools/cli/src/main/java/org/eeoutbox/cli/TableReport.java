@@ -157,7 +157,7 @@ final class TableReport implements Report {
         }
         if (dryRun && result.outcome().matched() > 0) {
             out.println(
-                    "New events can overtake these. To prevent that, pause the channel until they have been processed.");
+                    "New events wait behind these if the channel parks. Otherwise, pause the channel until they have been processed.");
         }
     }
 

@@ -76,7 +76,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
                         + row.bypassedConsumer().orElseThrow().subscription().consumer()
                         + "' delivers the channel to its own consumers.";
             case SEE_CONSUMER -> seeConsumers(row.troubledConsumers());
-            case NONE -> row.lacksEvidence() ? reported().unknown() : reported().healthy();
+            case NONE -> withoutTrouble();
         };
     }
 
@@ -123,7 +123,15 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
                 + (pause.actor() == null ? "." : " by " + pause.actor() + ": " + pause.reason());
     }
 
-    private String unknownType() {
+    private String withoutTrouble() {
+ChannelFacts own = row.own();
+if (row.parkedFor().isPresent() && own.reported().isRemoved() && own.oldest() != null) {
+return "Its parked events wait for a node that has this consumer. None of them is late yet.";
+}
+return row.lacksEvidence() ? reported().unknown() : reported().healthy();
+}
+
+private String unknownType() {
         String name = ReleasedSentences.unknownClass(events().failure().error()).orElse(null);
         if (name == null) {
             return "No running deployment knows the type of " + counted() + ", such as '"

@@ -206,8 +206,10 @@ void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
         server.check();
         deliverOn(server, server);
         Deployed.eventually(() -> unpublished().equals(Collections.nCopies(ORDERS.size(), "orders@mailer")));
-        database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' MINUTE");
         server.node().report();
+database.execute("UPDATE outbox_event SET occurred_at = occurred_at + INTERVAL '1' HOUR");
+assertThat(row("orders@mailer").status().reason()).contains("wait for a node that has this consumer");
+database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
 
         assertThat(row("orders@mailer").cause()).isEqualTo("consumer-removed");
         paste(row("orders@mailer").command().replace("--dry-run", "--yes"));
