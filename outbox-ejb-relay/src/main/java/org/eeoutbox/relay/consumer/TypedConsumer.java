@@ -13,7 +13,6 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.SharedTransaction;
-import org.eeoutbox.internal.log.LogLimiter;
 
 /**
  * One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable.

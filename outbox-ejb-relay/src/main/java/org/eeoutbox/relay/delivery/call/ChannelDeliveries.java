@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
@@ -168,8 +167,7 @@ public final class ChannelDeliveries {
 
     /** The copy to park for a consumer under {@code name}, which is its present name or a former one. */
     OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate) {
-        return ParkedCopy.of(
-                Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event));
+        return ParkedCopy.of(Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event));
     }
 
     /** The header that says why a consumer gets a copy. */
@@ -184,9 +182,10 @@ public final class ChannelDeliveries {
             }
         }
         if (peerCopies.isTakenElsewhere(event)) {
-return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_PEER);
-}
-return Map.entry( ParkedCopy.UNKNOWN_TO,
+            return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_PEER);
+        }
+        return Map.entry(
+                ParkedCopy.UNKNOWN_TO,
                 ParkedCopy.names(recipients.stream().map(Recipient::name).toList()));
     }
 

@@ -50,11 +50,11 @@ public final class PeerCopies {
     }
 
     /** Whether another node or release gets a copy to process, so that the event is not one that nobody takes. */
-boolean isTakenElsewhere(Envelope event) {
-return !owed(event).takers().isEmpty();
-}
+    boolean isTakenElsewhere(Envelope event) {
+        return !owed(event).takers().isEmpty();
+    }
 
-/** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */
+    /** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */
     public boolean mayOwe(Envelope event) {
         try {
             return owed(event).hasCopies();

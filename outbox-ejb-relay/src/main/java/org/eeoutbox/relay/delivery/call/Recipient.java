@@ -44,7 +44,7 @@ public final class Recipient {
     private final CallFailureClassifier classifier;
     private final ConsumerObservers observers;
     private final PeerCopies peerCopies;
-private final LogLimiter limiter;
+    private final LogLimiter limiter;
     private final CallLog log;
     private final LateFailures lateFailures;
     private volatile boolean paused;
@@ -56,7 +56,8 @@ private final LogLimiter limiter;
             ConsumerIsolation isolation,
             CallFailureClassifier classifier,
             List<CallObserver> observers,
-            PeerCopies peerCopies, LogLimiter limiter) {
+            PeerCopies peerCopies,
+            LogLimiter limiter) {
         this.consumer = consumer;
         this.parking = parking;
         this.isolation = isolation;
@@ -64,7 +65,7 @@ private final LogLimiter limiter;
         this.classifier = classifier;
         this.observers = new ConsumerObservers(consumer, observers);
         this.peerCopies = peerCopies;
-this.limiter = limiter;
+        this.limiter = limiter;
         this.log = new CallLog(consumer, limiter);
     }
 
@@ -152,10 +153,10 @@ this.limiter = limiter;
     /** Prepares the calls of the methods that take an event. May block. */
     public TypedConsumer.Selection select(Envelope event, TenantScope tenant, Attempt attempt) {
         TypedConsumer.Selection selection = consumer.select(event, tenant, attempt);
-if (selection.calls().isEmpty() && !peerCopies.isTakenElsewhere(event)) {
-consumer.channel().checkUnknownType(consumer, selection.event().metadata(), limiter);
-}
-return selection;
+        if (selection.calls().isEmpty() && !peerCopies.isTakenElsewhere(event)) {
+            consumer.channel().checkUnknownType(consumer, selection.event().metadata(), limiter);
+        }
+        return selection;
     }
 
     /** Calls each method that takes the event. If none does, the consumer's order check is moved past the event. */

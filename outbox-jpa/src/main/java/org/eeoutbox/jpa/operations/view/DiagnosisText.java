@@ -124,14 +124,14 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
     }
 
     private String withoutTrouble() {
-ChannelFacts own = row.own();
-if (row.parkedFor().isPresent() && own.reported().isRemoved() && own.oldest() != null) {
-return "Its parked events wait for a node that has this consumer. None of them is late yet.";
-}
-return row.lacksEvidence() ? reported().unknown() : reported().healthy();
-}
+        ChannelFacts own = row.own();
+        if (row.parkedFor().isPresent() && own.reported().isRemoved() && own.oldest() != null) {
+            return "Its parked events wait for a node that has this consumer. None of them is late yet.";
+        }
+        return row.lacksEvidence() ? reported().unknown() : reported().healthy();
+    }
 
-private String unknownType() {
+    private String unknownType() {
         String name = ReleasedSentences.unknownClass(events().failure().error()).orElse(null);
         if (name == null) {
             return "No running deployment knows the type of " + counted() + ", such as '"

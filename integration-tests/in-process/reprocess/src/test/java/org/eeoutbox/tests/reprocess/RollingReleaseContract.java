@@ -124,25 +124,26 @@ abstract class RollingReleaseContract extends Releases {
     }
 
     @ParameterizedTest
-@CsvSource({"LOCAL, auto", "LOOPBACK, auto", "LOOPBACK, fail"})
-void aTypeThatOnlyAnotherNodeTakesIsNeitherSkippedNorFailed(Source source, String unknownTypes) throws SQLException {
-use(source);
-settings.put("outbox.consumer.orders.unknown-types", unknownTypes);
-Release old = start(Mails.class);
-Release next = start(Mails.class, LedgerOfPayments.class);
+    @CsvSource({"LOCAL, auto", "LOOPBACK, auto", "LOOPBACK, fail"})
+    void aTypeThatOnlyAnotherNodeTakesIsNeitherSkippedNorFailed(Source source, String unknownTypes)
+            throws SQLException {
+        use(source);
+        settings.put("outbox.consumer.orders.unknown-types", unknownTypes);
+        Release old = start(Mails.class);
+        Release next = start(Mails.class, LedgerOfPayments.class);
 
-deliverOn(old);
-Deployed.eventually(() -> effectsOf("mailer ").size() == ORDERS.size());
-assertThat(unpublished()).containsOnly("orders@ledger");
-next.node().startHeartbeats();
+        deliverOn(old);
+        Deployed.eventually(() -> effectsOf("mailer ").size() == ORDERS.size());
+        assertThat(unpublished()).containsOnly("orders@ledger");
+        next.node().startHeartbeats();
 
-assertSteps("ledger", 2);
-assertThat(logged("OUTBOX-329")).isEmpty();
-assertThat(logged("OUTBOX-322")).isEmpty();
-}
+        assertSteps("ledger", 2);
+        assertThat(logged("OUTBOX-329")).isEmpty();
+        assertThat(logged("OUTBOX-322")).isEmpty();
+    }
 
-@Test
-void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
+    @Test
+    void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
         Release old = start(Ledger.class);
         Release next = start(Ledger.class, Mails.class);
         deliverOn(old);
@@ -207,9 +208,9 @@ void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
         deliverOn(server, server);
         Deployed.eventually(() -> unpublished().equals(Collections.nCopies(ORDERS.size(), "orders@mailer")));
         server.node().report();
-database.execute("UPDATE outbox_event SET occurred_at = occurred_at + INTERVAL '1' HOUR");
-assertThat(row("orders@mailer").status().reason()).contains("wait for a node that has this consumer");
-database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
+        database.execute("UPDATE outbox_event SET occurred_at = occurred_at + INTERVAL '1' HOUR");
+        assertThat(row("orders@mailer").status().reason()).contains("wait for a node that has this consumer");
+        database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
 
         assertThat(row("orders@mailer").cause()).isEqualTo("consumer-removed");
         paste(row("orders@mailer").command().replace("--dry-run", "--yes"));
