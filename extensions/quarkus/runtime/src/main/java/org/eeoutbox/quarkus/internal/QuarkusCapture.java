@@ -1,5 +1,8 @@
 package org.eeoutbox.quarkus.internal;
 
+import io.quarkus.arc.Arc;
+import io.quarkus.arc.ArcContainer;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
 import jakarta.inject.Singleton;
@@ -22,8 +25,41 @@ public class QuarkusCapture {
         capture = checked;
     }
 
+    /** Called by the application's observer methods, to which the build has added a handler. */
+    public static void observerFailed(Throwable thrown, Object event) {
+        ArcContainer container = Arc.container();
+        if (container == null || !container.isRunning()) {
+            return;
+        }
+        CaptureDeployment ready = container.instance(QuarkusCapture.class).get().capture;
+        if (ready != null) {
+            ready.observerFailed(event, thrown);
+        }
+    }
+
+    void first(@Observes @Priority(Integer.MIN_VALUE) Object event) {
+        CaptureDeployment ready = capture;
+        if (ready != null) {
+            ready.beforeObservers(event, () -> true);
+        }
+    }
+
     void fired(@Observes Object event) {
-        pass(event, false);
+        if (!capturesLast()) {
+            pass(event, false);
+        }
+    }
+
+    void last(@Observes @Priority(Integer.MAX_VALUE) Object event) {
+        if (capturesLast()) {
+            pass(event, false);
+        }
+    }
+
+    /** The build fixes the priorities, but only the run knows the set of defaults. */
+    private boolean capturesLast() {
+        CaptureDeployment ready = capture;
+        return ready != null && ready.capturesLast();
     }
 
     void firedAsync(@ObservesAsync Object event) {

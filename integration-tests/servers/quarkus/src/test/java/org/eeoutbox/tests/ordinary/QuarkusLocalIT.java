@@ -119,6 +119,31 @@ class QuarkusLocalIT extends ShopFailures {
     }
 
     @Test
+    void anEventPrecedesItsFollowUpsAndHasWhatItsObserversAdded() {
+        shop.call("submit", "id=reviewed");
+        String types =
+                "SELECT type FROM outbox_published WHERE aggregateid = 'reviewed' AND channel = 'parcels' ORDER BY sequence";
+        eventually().until(() -> shop.database.rows(types).size() == 5);
+
+        assertThat(shop.database.rows(types)).containsExactly("submitted", "sent", "sent", "sent", "sent");
+        eventually().untilAsserted(() -> assertThat(shop.effects("reviewed")).contains("first-plain-private-last 0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "first, Declined by first",
+        "plain, Declined by plain",
+        "private, Declined by private",
+        "last, Declined by last",
+        "refused, is null"
+    })
+    void aCaughtExceptionOfFireFailsTheCommit(String id, String cause) {
+        assertThat(shop.process().post("singly/extras/submit", "id=" + id).body())
+                .contains("RollbackException", cause);
+        assertThat(shop.effects(id)).isEmpty();
+    }
+
+    @Test
     void aRejectedEventOfAnObserverBeforeTheCompletionRollsBack() {
         assertThat(shop.process().post("singly/extras/checkout", "").statusCode())
                 .isEqualTo(500);

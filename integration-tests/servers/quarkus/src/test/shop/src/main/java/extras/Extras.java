@@ -47,6 +47,9 @@ public class Extras extends HttpServlet {
     @Inject
     Threads threads;
 
+    @Inject
+    Reviews reviews;
+
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String id = request.getParameter("id");
@@ -66,7 +69,16 @@ public class Extras extends HttpServlet {
             case "/endless" -> fire(id, Unis.Endless::new);
             case "/finals" -> fire(id, Finals.Closed::new);
             case "/produce" -> threads.produce(id);
+            case "/submit" -> submit(id, response);
             default -> response.sendError(HttpServletResponse.SC_NOT_FOUND);
+        }
+    }
+
+    private void submit(String id, HttpServletResponse response) throws IOException {
+        try {
+            reviews.submit(id);
+        } catch (Exception e) {
+            e.printStackTrace(response.getWriter());
         }
     }
 
