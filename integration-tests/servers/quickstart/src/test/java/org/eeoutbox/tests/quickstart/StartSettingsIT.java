@@ -64,7 +64,7 @@ class StartSettingsIT {
         server.undeploy(war.path());
         return Files.readAllLines(server.log()).stream()
                 .skip(before)
-                .filter(line -> line.contains("WARNING") && line.contains("[org.eeoutbox.config]"))
+                .filter(line -> line.contains("WARNING") && line.contains("org.eeoutbox.config"))
                 .toList();
     }
 }
