@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -190,9 +191,40 @@ abstract class ParkedQueueContract extends NodeReportContract {
             Set<AggregateKey> all = new HashSet<>(others);
             all.add(HELD);
             assertThat(parking.withoutQueue(all)).isEqualTo(others);
+
+            fail(BILLING, Optional.empty());
+            assertThat(parking.state(HELD)).isEqualTo(State.HELD);
+            assertThat(parking.withoutQueue(all)).isEqualTo(others);
         } finally {
             tables.update("UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.EPOCH);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theCountersExpiryAddsNoStatementToALookUp(boolean anotherIsHeld) throws SQLException {
+        if (anotherIsHeld) {
+            parkSorted(SHOP, 1);
+            fail(BILLING, Optional.empty());
+        }
+        List<String> before = statementsOfLookUps();
+        tables.update(
+                "UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.parse("2020-01-01T00:00:00Z"));
+        try {
+            assertThat(statementsOfLookUps()).isNotEmpty().hasSameSizeAs(before);
+        } finally {
+            tables.update("UPDATE outbox_schema SET applied_at = ? WHERE version = -2", Instant.EPOCH);
+        }
+    }
+
+    private List<String> statementsOfLookUps() {
+        List<String> statements = new ArrayList<>();
+        JdbcParking watched =
+                new JdbcParking(BeforeStatement.watching(as("outbox_relay"), "SELECT", statements::add), schema, 8);
+        AggregateKey healthy = new AggregateKey(BILLING, "order", "healthy");
+        assertThat(watched.state(healthy)).isEqualTo(State.EMPTY);
+        assertThat(watched.withoutQueue(Set.of(healthy))).containsExactly(healthy);
+        return statements;
     }
 
     @Test

@@ -39,7 +39,7 @@ class ConfigurationPageTest {
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(outbox\\.[^`]+)` \\|([^|]*)\\|(.*)\\|$");
     private static final Pattern ROW_OF_SETS =
-            Pattern.compile("(?m)^\\| `([^`]+)` \\|([^|\\n]*)\\|([^|\\n]*)\\|([^|\\n]*)\\|.*\\|$");
+            Pattern.compile("(?m)^\\| `([^`]+)` \\|([^|\\n]*)\\|([^|\\n]*)\\|([^|\\n]*)\\|([^|\\n]*)\\|.*\\|$");
     private static final int NEWEST_SET = Integer.parseInt(Setting.DEFAULTS.max());
     private static final Pattern DEFAULT = Pattern.compile("^ `(?!outbox\\.)([^`]+)`");
     private static final Pattern RANGE = Pattern.compile("From `([^`]+)` to `([^`]+)`");
@@ -196,7 +196,8 @@ class ConfigurationPageTest {
                                 valueIn(row.group(2)),
                                 valueIn(row.group(3)),
                                 valueIn(row.group(4)),
-                                valueIn(row.group(4)))));
+                                valueIn(row.group(4)),
+                                valueIn(row.group(5)))));
     }
 
     /** Returns the default in a table's cell, which is empty if it follows from other settings. */

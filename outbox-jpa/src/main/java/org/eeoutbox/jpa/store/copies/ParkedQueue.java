@@ -59,10 +59,14 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
      */
     public Parking.State state() throws SQLException {
         // An aggregate with parked copies has a sequence counter, unless that was deleted, which first raises the
-        // sequence floor.
+        // sequence floor. Without a counter, only a pending copy escapes the other queries. MIN always uses an index.
         Fragment counter = Fragment.of("SELECT 'parked' FROM outbox_aggregate").where(aggregate());
-        Fragment floor =
-                Fragment.of("SELECT 'parked' FROM outbox_schema WHERE version < 0 AND applied_at > ?", Instant.EPOCH);
+        Fragment floor = Fragment.of(
+                "SELECT 'parked' FROM outbox_schema WHERE version < 0 AND applied_at > ?"
+                        + " AND (SELECT MIN(position) FROM outbox_event WHERE channel = ? AND shard = ?) IS NOT NULL",
+                Instant.EPOCH,
+                key.channel(),
+                shard);
         // Requests have no counter. Selecting only them here would scan a blocked aggregate's whole queue.
         Fragment waiting = ifAny("parked", Fragment.of("outbox_waiting").where(aggregate()));
         Fragment quarantined = ifAny("parked", quarantined());

@@ -32,10 +32,11 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     private static final int MAX_ROWS = 1_000;
 
     /**
-     * Has a row if the sequence floor has ever been raised. Until then, every aggregate with parked copies has a
-     * counter in outbox_aggregate.
+     * Has a row if the sequence floor has ever been raised and the channel has pending copies. Otherwise every
+     * aggregate with pending copies has a counter in outbox_aggregate.
      */
-    private static final String FLOOR = "outbox_schema WHERE version < 0 AND applied_at > ?";
+    private static final String FLOOR = "outbox_schema WHERE version < 0 AND applied_at > ?"
+            + " AND (SELECT MIN(shard) FROM outbox_event WHERE channel = ?) IS NOT NULL";
 
     /** Makes the planner use the index by aggregate, also while the table is empty. */
     private static final String BY_AGGREGATE = " ORDER BY aggregateid";
@@ -49,7 +50,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         for (String table : List.of("outbox_aggregate", "outbox_waiting", "outbox_quarantine")) {
             selects.add(Fragment.of("SELECT MIN(aggregatetype) FROM " + table + " WHERE channel = ?", channel));
         }
-        selects.add(Fragment.of("SELECT '' FROM " + FLOOR, Instant.EPOCH));
+        selects.add(Fragment.of("SELECT '' FROM " + FLOOR, Instant.EPOCH, channel));
         return sql.strings(Fragment.unionAll(selects)).stream().anyMatch(Objects::nonNull);
     }
 
@@ -91,7 +92,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         List<Fragment> selects = new ArrayList<>(List.of(
                 held(ids),
                 select("counter", "outbox_aggregate WHERE channel = ?", ids),
-                Fragment.of("SELECT '', 'floor' FROM " + FLOOR, Instant.EPOCH)));
+                Fragment.of("SELECT '', 'floor' FROM " + FLOOR, Instant.EPOCH, channel)));
         for (String table : List.of("outbox_waiting", "outbox_quarantine")) {
             selects.add(
                     limited(select("stored", table + " WHERE channel = ?", ids).append(BY_AGGREGATE), 1));

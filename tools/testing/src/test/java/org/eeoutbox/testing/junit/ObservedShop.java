@@ -49,6 +49,7 @@ public final class ObservedShop {
     @Outboxed(aggregate = "order", type = "broken", channel = "orders")
     public record Broken(String secret) {
         @AggregateId
+        @SuppressWarnings("DoNotCallSuggester") // The serializer calls it.
         String key() {
             throw new IllegalStateException(secret);
         }
