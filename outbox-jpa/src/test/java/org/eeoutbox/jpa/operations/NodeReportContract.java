@@ -10,19 +10,31 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.DescribedConsumer.InboxUse;
+import org.eeoutbox.internal.report.DescribedConsumer.Source;
+import org.eeoutbox.internal.report.DescribedConsumer.TakenType;
 import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.internal.report.NodeDescription;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.report.ReportWriter.Conflict;
+import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.Scripts;
+import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
+import org.eeoutbox.jpa.store.report.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.report.JdbcReportWriter;
 import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.report.ReportTable;
@@ -120,6 +132,56 @@ abstract class NodeReportContract extends CallJournalContract {
         writer().write(report("new", "local"));
 
         assertThat(reports().lastOfMissing(BILLING)).isEmpty();
+    }
+
+    @Test
+    @Tag("guard")
+    void aDescriptionIsReadAsItWasWrittenAndListedWhileItsNodeRuns() throws SQLException {
+        NodeDirectory directory = new JdbcNodeDirectory(schema.runner(ofRelay));
+        CallJournal journal = new JdbcCallJournal(schema.runner(ofRelay));
+        NodeDescription node = description();
+        assertThat(directory.describe(node)).isTrue();
+        assertThat(directory.describe(node)).isTrue();
+        assertThat(directory.read(Set.of(node.id())).get(node.id()).node()).isEqualTo(node);
+        assertThat(directory.poll().orElseThrow().running()).doesNotContain(node.id());
+
+        journal.renew(node.id(), Set.of("orders"));
+        assertThat(directory.poll().orElseThrow().running()).contains(node.id());
+        tables.execute("UPDATE outbox_node SET seen_at = TIMESTAMP '2020-01-01 00:00:00'");
+        tables.execute("UPDATE outbox_node_consumer SET described_at = TIMESTAMP '2020-01-01 00:00:00'");
+        directory.describe(description());
+        assertThat(directory.poll().orElseThrow().silent()).contains(node.id());
+
+        journal.remove(node.id());
+        directory.describe(description());
+        assertThat(directory.read(Set.of(node.id()))).isEmpty();
+    }
+
+    @Test
+    @Tag("guard")
+    void theScriptOfVersionTenCanBeRepeated() throws SQLException {
+        NodeDirectory directory = new JdbcNodeDirectory(schema.runner(ofRelay));
+        NodeDescription node = description();
+        directory.describe(node);
+
+        try (Connection connection = owner().getConnection()) {
+            for (String statement : new Scripts(schema.dialect(), schema.names()).statements(10)) {
+                Sql.verbatim(connection).execute(statement);
+            }
+        }
+
+        assertThat(directory.read(Set.of(node.id()))).containsKey(node.id());
+    }
+
+    private static NodeDescription description() {
+        Set<TakenType> types = Set.of(new TakenType("", ""), new TakenType("it's/a\ntype 日", "Card.Barred"));
+        var consumer = new DescribedConsumer(
+                new Source("orders", "shop", true),
+                "billing",
+                new InboxUse(true, false),
+                Set.of("Billing.on", "Billing.of"),
+                types);
+        return new NodeDescription(UUID.randomUUID(), "/shop", List.of(consumer));
     }
 
     private static NodeReport report(String name, String destination, ConsumerReport... consumers) {

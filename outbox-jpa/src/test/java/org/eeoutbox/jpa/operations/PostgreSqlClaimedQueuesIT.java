@@ -136,7 +136,7 @@ class PostgreSqlClaimedQueuesIT {
     @ValueSource(booleans = {false, true})
     void otherAggregatesBlocksAreNotScanned(boolean analyzed) throws SQLException {
         if (analyzed) {
-            tables.execute("ANALYZE outbox_blocked, outbox_event");
+            tables.execute("ANALYZE outbox_blocked, outbox_event, outbox_waiting, outbox_quarantine");
         }
         AtomicReference<String> claim = new AtomicReference<>();
         OutboxStore watched = store(BeforeStatement.watching(ofRelay, "empty_queue", claim::set));
@@ -151,6 +151,10 @@ class PostgreSqlClaimedQueuesIT {
                             1_000,
                             BILLING,
                             BILLING,
+                            BILLING,
+                            BILLING,
+                            MAILER,
+                            MAILER,
                             MAILER,
                             MAILER,
                             "orders",

@@ -36,6 +36,10 @@ final class Node implements Host, AutoCloseable {
 
     static final int SHARDS = 2;
     static final String SOURCE = "/shop";
+    static final Duration SHORT_LEASE = Duration.ofMillis(300);
+
+    /** For the nodes that start from now on. */
+    static volatile Duration lease = SHORT_LEASE;
 
     final Link link;
     final List<OutboxEvent> sentToBroker = new CopyOnWriteArrayList<>();
@@ -107,7 +111,7 @@ final class Node implements Host, AutoCloseable {
 
     @Override
     public Duration peerLease() {
-        return Duration.ofMillis(300);
+        return lease;
     }
 
     /** Lets its clock jump ahead, which also ages the running calls. */

@@ -181,6 +181,7 @@ abstract class Releases {
     @AfterEach
     void undeploy() throws SQLException {
         List.copyOf(running).forEach(this::stop);
+        Node.lease = Node.SHORT_LEASE;
         log.close();
         database.execute("DELETE FROM effect");
         for (String table :

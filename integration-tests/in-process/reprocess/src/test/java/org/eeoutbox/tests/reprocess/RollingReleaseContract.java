@@ -159,6 +159,7 @@ abstract class RollingReleaseContract extends Releases {
     @Test
     void aNodeWithoutHeartbeatsLearnsOfTheNewConsumerBeforeItsNextCall() throws SQLException {
         use(Source.CONNECTOR);
+        Node.lease = Duration.ofSeconds(4); // Longer than a start takes by itself.
         Release old = deployIdle(Billing.class);
         deploy(Billing.class, Mailer.class);
 
