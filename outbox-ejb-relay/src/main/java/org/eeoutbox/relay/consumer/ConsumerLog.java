@@ -102,6 +102,10 @@ public enum ConsumerLog implements LogMessage {
             368,
             Level.WARNING,
             "The consumer '%3$s' misses event %1$s of channel '%2$s', since only another release of this application knows %4$s. To keep such events, both releases need 'outbox.defaults=5', 'outbox.consumer.%2$s.on-failure=park' and schema version 10."),
+    METHOD_GONE(
+            369,
+            Level.WARNING,
+            "Skipped event %s of channel '%s' for the consumer '%s', since no running node has the method for which it was parked. If that method returns, 'outboxctl catch-up' delivers your own events to it."),
     PAUSED(370, Level.INFO, "The consumer '%s' of channel '%s' is paused on this node. %s until it is resumed."),
     RESUMED(371, Level.INFO, "The consumer '%s' of channel '%s' is resumed on this node."),
     FOREIGN_PAUSE(

@@ -85,12 +85,11 @@ final class LocalChannels {
                             && !defaults.relayed().contains(own))) {
                 var consumers = new LocalDestination.Consumers(
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
-                        copy -> events.peerCopies()
-                                .whyLeft(consumer, copy)
-                                .or(() -> CopyDelivery.whyUnknown(consumer.consumer(), copy)),
+                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
                         consumer::isPaused,
                         /* batches= */ false,
-                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store),
+                        (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store)
+                                || events.peerCopies().isLeftToPeer(consumer, copy.event()),
                         () -> StoppedConsumers.describe(List.of(consumer)));
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
                 var offered = new ServedConsumer(

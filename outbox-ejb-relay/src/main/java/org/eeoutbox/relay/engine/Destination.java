@@ -84,7 +84,7 @@ public interface Destination {
         return false;
     }
 
-    /** Whether a retry that is due cannot be called yet. Its row stays as it is, so its wait costs no write. Must not block. */
+    /** Whether a due retry cannot be called yet, or a copy is for another node. Its row stays as it is, so its wait costs no write. Must not block. */
     default boolean holdsBack(Claimed event) {
         return false;
     }

@@ -175,7 +175,7 @@ public final class CopyDelivery extends Delivery {
         ConsumerProgress progress = progressOfConsumers().get(0);
         try {
             if (consumer.isPaused()
-                    || deliveries.peerCopies().whyLeft(consumer, copy.event()).isPresent()
+                    || deliveries.peerCopies().isLeftToPeer(consumer, copy.event())
                     || !copy.isUnchanged()) {
                 return false;
             }
@@ -229,6 +229,9 @@ public final class CopyDelivery extends Delivery {
         NextAction action = consumer.call(
                 progress, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), supervision);
         consumer.log().recovery(progress, event, copy);
+        if (progress.isDone()) {
+            deliveries.peerCopies().warnIfSkipped(consumer, row.message(), event);
+        }
         return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
     }
 

@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery.call;
 
 import java.util.Map;
-import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
@@ -63,20 +62,28 @@ public final class PeerCopies {
         }
     }
 
-    /** Why a copy must be left to another node, whose version of the consumer has a method for it. Does not block. */
-    public Optional<String> whyLeft(Recipient consumer, OutboxEvent copy) {
+    /** Whether a copy must be left to another node, whose version of the consumer has a method for it. Does not block. */
+    public boolean isLeftToPeer(Recipient consumer, OutboxEvent copy) {
         Peers others = peers;
         ChannelPeers nodes = others == null ? ChannelPeers.NONE : others.runningOrStopping(channel.name());
         if (!nodes.differ() || ReprocessRequest.isMarked(copy.message().headers())) {
-            return Optional.empty();
+            return false;
         }
         try {
             Envelope event = channel.identify(ParkedCopy.restore(copy.message(), /* followsSkip= */ false));
-            return nodes.takesOnlyElsewhere(consumer.name(), channel, event)
-                    ? Optional.of("Only another node's version of the consumer takes it.")
-                    : Optional.empty();
+            return nodes.takesOnlyElsewhere(consumer.name(), channel, event);
         } catch (RuntimeException unreadable) {
-            return Optional.empty(); // The copy's delivery will fail, and report the cause.
+            return false; // The copy's delivery will fail, and report the cause.
+        }
+    }
+
+    /** Warns if a delivered copy has had no call, because the method for which it was parked is gone. */
+    void warnIfSkipped(Recipient consumer, OutboxMessage copy, Envelope event) {
+        if (ParkedCopy.FOR_PEER.equals(copy.headers().get(ParkedCopy.METHOD))
+                && event.metadata().attribute("type").isPresent()
+                && consumer.methodFor(event.metadata()).isEmpty()) {
+            ConsumerLog.METHOD_GONE.limited(
+                    limiter, consumer.name(), null, channel.settings().nameOf(event), channel.name(), consumer.name());
         }
     }
 

@@ -43,15 +43,12 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
             case CONSUMER_STOPPED -> own.calls().stopped() != null;
             case DESTINATIONS_DIFFER -> own.reported().destinations().size() > 1;
             case NOT_RUNNING -> own.reported().missing() != null;
-            case CONSUMER_REMOVED ->
-                state == State.LAGGING
-                        && parkedFor().isPresent()
-                        && own.reported().isRemoved();
+            case CONSUMER_REMOVED -> state == State.LAGGING && isOfAbsentConsumer();
             case NOT_RECEIVING -> own.reported().notReceiving().isPresent();
             case STALLED -> own.reported().isStalled();
             case BROKER_BACKLOG -> own.reported().isBehind();
             case CALLS_HANG -> own.callsHang();
-            case BACKLOG -> own.hasBacklog() && !undecided;
+            case BACKLOG -> own.hasBacklog() && !undecided && !isOfAbsentConsumer();
             case REQUESTED_WAIT -> events(cause) != null && (state == State.LAGGING || own.quarantine() == null);
             case RETRYING -> events(cause) != null || state != State.OK;
             case SEE_CHANNEL ->
@@ -63,6 +60,11 @@ record Diagnosis(ChannelFacts own, Map<String, ChannelFacts> all, List<Row> cons
             case NONE -> true;
             default -> events(cause) != null;
         };
+    }
+
+    /** Whether this is the row of a consumer that the running release lacks. */
+    boolean isOfAbsentConsumer() {
+        return parkedFor().isPresent() && own.reported().isRemoved();
     }
 
     /** The events that show a cause; null if there are none, or if the cause is not about particular events. */

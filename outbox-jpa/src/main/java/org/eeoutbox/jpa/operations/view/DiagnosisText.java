@@ -124,8 +124,7 @@ record DiagnosisText(Diagnosis row, Cause cause, @Nullable String busiestHere) {
     }
 
     private String withoutTrouble() {
-        ChannelFacts own = row.own();
-        if (row.parkedFor().isPresent() && own.reported().isRemoved() && own.oldest() != null) {
+        if (row.isOfAbsentConsumer() && row.own().oldest() != null) {
             return "Its parked events wait for a node that has this consumer. None of them is late yet.";
         }
         return row.lacksEvidence() ? reported().unknown() : reported().healthy();

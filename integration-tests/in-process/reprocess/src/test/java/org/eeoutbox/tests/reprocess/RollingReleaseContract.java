@@ -200,6 +200,13 @@ abstract class RollingReleaseContract extends Releases {
         Release server = start(Ledger.class);
         start(Ledger.class, LedgerOfPayments.class, Mails.class);
         deliverOn(server);
+        for (int i = 0; i < 3; i++) {
+            server.check();
+            server.node().awaitHeartbeats(10);
+        }
+        assertThat(logged("OUTBOX-333"))
+                .as("while the other node counts as running")
+                .isEmpty();
 
         database.execute(
                 "UPDATE outbox_node SET seen_at = seen_at - INTERVAL '2' MINUTE",
@@ -209,7 +216,7 @@ abstract class RollingReleaseContract extends Releases {
         deliverOn(server, server);
         Deployed.eventually(() -> unpublished().equals(Collections.nCopies(ORDERS.size(), "orders@mailer")));
         server.node().report();
-        database.execute("UPDATE outbox_event SET occurred_at = occurred_at + INTERVAL '1' HOUR");
+        database.execute("UPDATE outbox_event SET occurred_at = CURRENT_TIMESTAMP - INTERVAL '11' SECOND");
         assertThat(row("orders@mailer").status().reason()).contains("wait for a node that has this consumer");
         database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
 
@@ -217,6 +224,8 @@ abstract class RollingReleaseContract extends Releases {
         paste(row("orders@mailer").command().replace("--dry-run", "--yes"));
         assertSteps("ledger", 1, 3, 5);
         assertNothingToDo(server);
+        assertThat(logged("OUTBOX-369")).first().asString().contains("order.paid", "'ledger'");
+        assertThat(logged("OUTBOX-362")).isEmpty();
     }
 
     @Test
