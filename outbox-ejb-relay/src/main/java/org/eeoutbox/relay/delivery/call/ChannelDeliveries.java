@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
@@ -80,7 +81,7 @@ public final class ChannelDeliveries {
                     admission,
                     consumer.policy().isolation(),
                     new IsolationLog(channel.name(), consumer.name(), limiter));
-            all.add(new Recipient(consumer, parking, isolation, classifier, observers, peerCopies, limiter));
+            all.add(new Recipient(consumer, parking, isolation, classifier, observers, limiter));
         }
         this.recipients = List.copyOf(all);
     }
@@ -160,28 +161,27 @@ public final class ChannelDeliveries {
         return new Envelope(new RelayedEvent(event.metadata()), event.payload());
     }
 
-    /** The copy to park for a consumer, in the queue of an aggregate. */
-    OutboxMessage copy(Recipient consumer, Envelope event, Aggregate aggregate) {
-        return copy(consumer, consumer.name(), event, aggregate);
-    }
-
     /** The copy to park for a consumer under {@code name}, which is its present name or a former one. */
-    OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate) {
-        return ParkedCopy.of(Parking.channel(channel.name(), name), event, aggregate, purpose(consumer, event));
+    OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate, boolean takenElsewhere) {
+        return ParkedCopy.of(
+                Parking.channel(channel.name(), name),
+                event,
+                aggregate,
+                purpose(consumer, event.metadata(), takenElsewhere));
     }
 
     /** The header that says why a consumer gets a copy. */
-    private Map.Entry<String, String> purpose(Recipient consumer, Envelope event) {
-        Optional<String> method = consumer.methodFor(event.metadata());
+    private Map.Entry<String, String> purpose(Recipient consumer, EventMetadata event, boolean takenElsewhere) {
+        Optional<String> method = consumer.methodFor(event);
         if (method.isPresent()) {
             return Map.entry(ParkedCopy.METHOD, method.get());
         }
         for (Recipient other : recipients) {
-            if (other.methodFor(event.metadata()).isPresent()) {
+            if (other.methodFor(event).isPresent()) {
                 return Map.entry(ParkedCopy.TAKEN_BY, other.name());
             }
         }
-        if (peerCopies.isTakenElsewhere(event)) {
+        if (takenElsewhere) {
             return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_PEER);
         }
         return Map.entry(

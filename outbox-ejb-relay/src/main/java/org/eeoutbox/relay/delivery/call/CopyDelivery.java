@@ -224,6 +224,9 @@ public final class CopyDelivery extends Delivery {
                 return progress.after(instead.get());
             }
         }
+        if (ParkedCopy.FOR_PEER.equals(row.message().headers().get(ParkedCopy.TAKEN_BY))) {
+            progress.markTakenElsewhere();
+        }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
         boolean repeats = ReprocessRequest.repeatsEffect(row.message().headers());
         NextAction action = consumer.call(

@@ -134,6 +134,9 @@ final class EventDelivery extends Delivery {
             return false;
         }
         own.forEach(each -> progressOf(each.name()).after(CallVerdict.DONE));
+        if (!owed.takers().isEmpty()) {
+            progressOfConsumers().forEach(ConsumerProgress::markTakenElsewhere);
+        }
         parkedForPeers = owed;
         return true;
     }
@@ -234,7 +237,7 @@ final class EventDelivery extends Delivery {
             return null;
         }
         for (Route.Queue queue : route.queues()) {
-            Supplier<OutboxMessage> copy = () -> channel.copy(consumer, route.event(), queue.aggregate());
+            Supplier<OutboxMessage> copy = () -> copyFor(consumer, consumer.name(), route, queue);
             CallVerdict verdict = parking.examine(route, queue, copy).orElse(null);
             if (verdict != null) {
                 boolean blocked = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isPausedOrDiverted(route);
@@ -260,8 +263,7 @@ final class EventDelivery extends Delivery {
             Recipient consumer, ConsumerParking parking, FormerQueue former, ConsumerProgress progress, Route route) {
         former.refresh(routes.defaultStore());
         for (Route.Queue queue : route.queues()) {
-            Supplier<OutboxMessage> copy =
-                    () -> channel.copy(consumer, former.name(), route.event(), queue.aggregate());
+            Supplier<OutboxMessage> copy = () -> copyFor(consumer, former.name(), route, queue);
             CallVerdict verdict = former.next(route, queue)
                     .flatMap(ahead -> former.parking().examine(route, queue, copy))
                     .orElse(null);
@@ -281,7 +283,7 @@ final class EventDelivery extends Delivery {
             if (row != null) {
                 row.queues().forget(parking, queue);
             }
-            OutboxMessage own = channel.copy(consumer, route.event(), queue.aggregate());
+            OutboxMessage own = copyFor(consumer, consumer.name(), route, queue);
             return afterParking(progress, parking.park(queue.store(), own, original()));
         }
         return null;
@@ -303,7 +305,7 @@ final class EventDelivery extends Delivery {
         if (row != null) {
             row.queues().forget(parking, route.home());
         }
-        OutboxMessage copy = channel.copy(consumer, route.event(), route.home().aggregate());
+        OutboxMessage copy = copyFor(consumer, consumer.name(), route, route.home());
         if (failure != null) {
             copy = RecordedFailure.addTo(copy, failure);
         } else {
@@ -317,6 +319,15 @@ final class EventDelivery extends Delivery {
         id.ifPresent(known ->
                 supervision.parked(consumer.name(), () -> ConsumerParking.isUnchanged(route.parksIn(), known, stored)));
         return afterParking(progress, id);
+    }
+
+    private OutboxMessage copyFor(Recipient consumer, String name, Route route, Route.Queue queue) {
+        return channel.copy(
+                consumer,
+                name,
+                route.event(),
+                queue.aggregate(),
+                progressOf(consumer.name()).isTakenElsewhere());
     }
 
     /** Marks the copy of an event that was diverted without a call, so that the copy's first call uses no attempt. */

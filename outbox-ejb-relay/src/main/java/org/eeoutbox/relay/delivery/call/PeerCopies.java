@@ -48,11 +48,6 @@ public final class PeerCopies {
         return stopped == null ? owed : stopped.addTo(owed, event);
     }
 
-    /** Whether another node or release gets a copy to process, so that the event is not one that nobody takes. */
-    boolean isTakenElsewhere(Envelope event) {
-        return !owed(event).takers().isEmpty();
-    }
-
     /** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */
     public boolean mayOwe(Envelope event) {
         try {

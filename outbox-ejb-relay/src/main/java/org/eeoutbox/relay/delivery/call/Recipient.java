@@ -43,7 +43,6 @@ public final class Recipient {
     private final ConsumerIsolation isolation;
     private final CallFailureClassifier classifier;
     private final ConsumerObservers observers;
-    private final PeerCopies peerCopies;
     private final LogLimiter limiter;
     private final CallLog log;
     private final LateFailures lateFailures;
@@ -56,7 +55,6 @@ public final class Recipient {
             ConsumerIsolation isolation,
             CallFailureClassifier classifier,
             List<CallObserver> observers,
-            PeerCopies peerCopies,
             LogLimiter limiter) {
         this.consumer = consumer;
         this.parking = parking;
@@ -64,7 +62,6 @@ public final class Recipient {
         this.lateFailures = new LateFailures(isolation::now);
         this.classifier = classifier;
         this.observers = new ConsumerObservers(consumer, observers);
-        this.peerCopies = peerCopies;
         this.limiter = limiter;
         this.log = new CallLog(consumer, limiter);
     }
@@ -152,8 +149,13 @@ public final class Recipient {
 
     /** Prepares the calls of the methods that take an event. May block. */
     public TypedConsumer.Selection select(Envelope event, TenantScope tenant, Attempt attempt) {
+        return select(event, tenant, attempt, /* takenElsewhere= */ false);
+    }
+
+    private TypedConsumer.Selection select(
+            Envelope event, TenantScope tenant, Attempt attempt, boolean takenElsewhere) {
         TypedConsumer.Selection selection = consumer.select(event, tenant, attempt);
-        if (selection.calls().isEmpty() && !peerCopies.isTakenElsewhere(event)) {
+        if (selection.calls().isEmpty() && !takenElsewhere) {
             consumer.channel().checkUnknownType(consumer, selection.event().metadata(), limiter);
         }
         return selection;
@@ -170,7 +172,7 @@ public final class Recipient {
         Attempt attempt = progress.next(request, turn.isFree());
         TypedConsumer.Selection selection;
         try {
-            selection = select(route.event(), route.scope(), attempt);
+            selection = select(route.event(), route.scope(), attempt, progress.isTakenElsewhere());
             if (selection.calls().isEmpty()) {
                 consumer.skip(selection.event().metadata(), route.scope());
                 return CallVerdict.DONE;

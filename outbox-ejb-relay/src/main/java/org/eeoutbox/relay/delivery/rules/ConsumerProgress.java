@@ -32,6 +32,7 @@ public final class ConsumerProgress {
     private volatile @Nullable CallVerdict latest;
     private volatile CallVerdict.@Nullable Failure lastFailure;
     private volatile @Nullable Timeout timeout;
+    private volatile boolean takenElsewhere;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
     public ConsumerProgress(String consumer, Rules rules, int used, LongSupplier nanoClock) {
@@ -176,5 +177,14 @@ public final class ConsumerProgress {
         Optional<Timeout> taken = Optional.ofNullable(timeout);
         timeout = null;
         return taken;
+    }
+
+    /** Records that a copy of the event is stored for another node's consumer, so that its type does not count as unknown. */
+    public void markTakenElsewhere() {
+        takenElsewhere = true;
+    }
+
+    public boolean isTakenElsewhere() {
+        return takenElsewhere;
     }
 }

@@ -16,7 +16,11 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Release;
+import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.tests.reprocess.Deployed.Source;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +144,25 @@ abstract class RollingReleaseContract extends Releases {
         assertSteps("ledger", 2);
         assertThat(logged("OUTBOX-329")).isEmpty();
         assertThat(logged("OUTBOX-322")).isEmpty();
+    }
+
+    @Test
+    void anEventThatFailedForItsUnknownTypeIsKeptUntilANodeWithItsConsumerRetriesIt() throws SQLException {
+        settings.put("outbox.consumer.orders.unknown-types", "fail");
+        settings.put("outbox.consumer.orders.attempts.max", "1");
+        OutboxOperations operations = new OperationsDatabase(database.operator, database.schema).as("olga");
+        Release old = start(Mails.class);
+        deliverOn(old);
+        awaitDrained();
+        Release next = start(Mails.class, LedgerOfPayments.class);
+
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), Deployed.WHY, progress -> {});
+        awaitDrained();
+        stop(old);
+        next.node().startHeartbeats();
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), Deployed.WHY, progress -> {});
+
+        assertSteps("ledger", 2);
     }
 
     @Test
