@@ -166,6 +166,27 @@ abstract class RollingReleaseContract extends Releases {
     }
 
     @Test
+    void anEventIsNotSettledWhileItsCopyCannotBeStored() throws SQLException {
+        Release old = start(Ledger.class);
+        Release next = start(Ledger.class, Mails.class);
+        database.execute("ALTER TABLE outbox_event ADD CONSTRAINT no_copies CHECK (channel <> 'orders@mailer')");
+        try {
+            old.fire(ORDERS.stream().map(order -> new Changed(order, 1)).toList());
+            old.node().startHeartbeats();
+            Deployed.eventually(
+                    () -> logged("OUTBOX-").stream().anyMatch(line -> line.contains("OutboxStoreException")));
+            assertThat(unpublished()).hasSize(ORDERS.size()).containsOnly("orders");
+        } finally {
+            database.execute("ALTER TABLE outbox_event DROP CONSTRAINT no_copies");
+        }
+
+        next.node().startHeartbeats();
+
+        assertSteps("mailer", 1);
+        assertSteps("ledger", 1);
+    }
+
+    @Test
     void anOldNodeThatRestartsDuringTheReleaseStillParks() throws SQLException {
         Release old = start(Ledger.class);
         Release next = start(Ledger.class, Mails.class);
