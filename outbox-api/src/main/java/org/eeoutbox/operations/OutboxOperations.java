@@ -244,6 +244,21 @@ public interface OutboxOperations {
     }
 
     /**
+     * {@linkplain #republish(UUID, Intent) Retries} all matching events that have failed, whether they await a retry or are
+     * quarantined, in transactions of at most 100. Each gets all its attempts again. Running calls are not affected.
+     *
+     * @param criteria waiting or quarantined events; both states are searched. A channel includes the events that are parked for
+     *     its consumers
+     * @param intent the reason, and whether this is a dry run
+     * @param progress gets the totals after every transaction, on the caller's thread
+     * @return what was done
+     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     */
+    default RetryReport retryFailed(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot retry all failed events.");
+    }
+
+    /**
      * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
      * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
      * sent, or that an external reader finds in the WAL, may still arrive. Does the same on the channels

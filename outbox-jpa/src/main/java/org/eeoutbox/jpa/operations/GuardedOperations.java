@@ -21,6 +21,7 @@ import org.eeoutbox.jpa.operations.change.CatchUp;
 import org.eeoutbox.jpa.operations.change.ChannelConsumers;
 import org.eeoutbox.jpa.operations.change.ConsumerActions;
 import org.eeoutbox.jpa.operations.change.EventActions;
+import org.eeoutbox.jpa.operations.change.FailedEventsRetry;
 import org.eeoutbox.jpa.operations.change.Replay;
 import org.eeoutbox.jpa.operations.change.Reprocess;
 import org.eeoutbox.jpa.operations.change.StoreActions;
@@ -47,6 +48,7 @@ import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
+import org.eeoutbox.operations.RetryReport;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -179,6 +181,13 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public Outcome retry(EventCriteria criteria, Intent intent) {
         return access().change(Subject.of(criteria), operator -> new BulkRetry(operator, intent).run(criteria));
+    }
+
+    @Override
+    public RetryReport retryFailed(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
+        return access().change(
+                        Subject.of(criteria),
+                        operator -> new FailedEventsRetry(operator, intent, progress).run(criteria));
     }
 
     @Override

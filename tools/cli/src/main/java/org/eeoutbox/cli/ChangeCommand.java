@@ -33,6 +33,11 @@ abstract class ChangeCommand extends DatabaseCommand {
         return false;
     }
 
+    /** Whether a missing confirmation turns the command into a dry run. It then still exits as one that was not done. */
+    boolean previewsWithoutYes() {
+        return false;
+    }
+
     abstract int change(OutboxOperations operations, Intent intent, Report report);
 
     @Override
@@ -42,11 +47,13 @@ abstract class ChangeCommand extends DatabaseCommand {
                     "outboxctl: apart from the time, no filter limits this command. It applies to every channel ("
                             + String.join(", ", new TreeSet<>(database().channels())) + ")."));
         }
+        boolean unconfirmed = needsYes() && !yes && !dryRun;
+        dryRun |= unconfirmed;
         int exitCode = change(operations, intent(), report);
         if (dryRun && exitCode == 0 && needsYes() && !isJson() && !printsConfirmedCommand()) {
             tell(new ConfirmedCommand(spec()).advice("outboxctl: to make this change"));
         }
-        return exitCode;
+        return unconfirmed ? Outboxctl.NOT_DONE : exitCode;
     }
 
     /** Whether a dry run's result already includes the {@link ConfirmedCommand}. */
@@ -67,7 +74,7 @@ abstract class ChangeCommand extends DatabaseCommand {
 
     @Override
     final boolean isConfirmed() {
-        return yes || dryRun || !needsYes();
+        return yes || dryRun || !needsYes() || previewsWithoutYes();
     }
 
     /** Finds the rows of all IDs before it changes the first, and reports the finished changes even if a later one throws. */
@@ -116,6 +123,10 @@ abstract class ChangeCommand extends DatabaseCommand {
             erasure.rows().forEach((table, count) -> out().println("  " + names().value(table) + ": " + count));
         }
         return erasure.done() ? 0 : Outboxctl.NOT_DONE;
+    }
+
+    final void name(List<AffectedConsumers> affected) {
+        affected.forEach(each -> tell("outboxctl: " + Texts.cell(each.explanation(), Integer.MAX_VALUE)));
     }
 
     final void explain(List<String> notes) {

@@ -36,10 +36,6 @@ abstract class QuarantineCommand extends ChangeCommand {
     abstract BulkOutcome many(
             OutboxOperations operations, EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
-    final void name(List<AffectedConsumers> affected) {
-        affected.forEach(each -> tell("outboxctl: " + Texts.cell(each.explanation(), Integer.MAX_VALUE)));
-    }
-
     final boolean isBulk() {
         return ids.isEmpty();
     }

@@ -35,7 +35,7 @@ final class RepublishCommand extends QuarantineCommand {
         BulkOutcome outcome = operations.republish(criteria, intent, progress);
         if (outcome.matched() == 0) {
             tell(
-                    "outboxctl: this selects only quarantined events. For those that wait for a retry, use 'outboxctl retry'.");
+                    "outboxctl: this selects only quarantined events. To include those that wait for a retry, use 'outboxctl retry --failed'.");
         }
         return outcome;
     }

@@ -6,19 +6,20 @@ import java.util.Optional;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
+import org.eeoutbox.operations.RetryReport;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Retries events by their IDs, or ends the back-off of many. */
+/** Retries events by their IDs or all that have failed, or ends the back-off of many. */
 @NullMarked
 @Command(
         name = "retry",
         description = {
-            "Retry a failed event now, whether it is retrying or quarantined.",
-            "An event that you name by its ID gets all its attempts again. Filters and --all only end the back-off of retrying events; for many quarantined ones, use 'republish'."
+            "Retry failed events now, whether they are retrying or quarantined.",
+            "Name them by their IDs, or select them with --failed, and they get all their attempts again. Without --failed, filters and --all only end the back-off of retrying events."
         },
         usageHelpAutoWidth = true)
 final class RetryCommand extends ChangeCommand {
@@ -35,6 +36,22 @@ final class RetryCommand extends ChangeCommand {
     @Option(names = "--all", description = "All events that wait for a retry.")
     private boolean all;
 
+    @Option(
+            names = "--failed",
+            description = "All retrying and quarantined events that match the filters, including parked ones."
+                    + " Without --yes, shows a preview.")
+    private boolean failed;
+
+    @Override
+    boolean needsYes() {
+        return failed;
+    }
+
+    @Override
+    boolean previewsWithoutYes() {
+        return true;
+    }
+
     @Override
     CriteriaOptions criteria() {
         return criteria;
@@ -48,16 +65,29 @@ final class RetryCommand extends ChangeCommand {
     @Override
     void check() {
         super.check();
+        if (failed) {
+            if (!ids.isEmpty()) {
+                throw bad("--failed takes no IDs; leave it out, or use filters such as --channel");
+            }
+            criteria.includeParked();
+            return;
+        }
         ids.forEach(id -> ConsumerOption.check(id, criteria.consumer()));
         boolean filtered =
                 !criteria.isEmpty() || (ids.isEmpty() && criteria.consumer().isPresent());
         if (ids.isEmpty() ? filtered == all : filtered || all) {
-            throw bad("select events with exactly one of: IDs, filters such as --consumer, or --all");
+            throw bad("select events with exactly one of: IDs, --failed, filters such as --consumer, or --all");
         }
     }
 
     @Override
     int change(OutboxOperations operations, Intent intent, Report report) {
+        if (failed) {
+            RetryReport result = operations.retryFailed(criteria.in(EventState.WAITING), intent, this::progress);
+            name(result.affected());
+            explain(result.notes());
+            return report(report, result.outcome(), result.affected());
+        }
         if (!ids.isEmpty()) {
             return changeEach(
                     ids,
@@ -70,8 +100,7 @@ final class RetryCommand extends ChangeCommand {
                 .events(criteria.in(EventState.QUARANTINED), 1, Optional.empty())
                 .items()
                 .isEmpty()) {
-            tell(
-                    "outboxctl: the matching quarantined events were not retried. For those, run 'outboxctl republish' with the same options and --yes.");
+            tell("outboxctl: the matching quarantined events were not retried. To include them, add --failed.");
         }
         return exitCode;
     }

@@ -21,6 +21,7 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.RetryReport;
 
 /** Runs actions. Even long ones stay on the request's thread, where the container knows the caller and the roles. */
 record Actions(Backend backend) {
@@ -36,6 +37,10 @@ record Actions(Backend backend) {
         static Progress of(boolean finished, BulkOutcome outcome) {
             return new Progress(
                     finished, outcome.matched(), outcome.done(), outcome.passedOver(), List.of(), Optional.empty());
+        }
+
+        static Progress last(BulkOutcome all, List<AffectedConsumers> affected, List<String> notes) {
+            return new Progress(true, all.matched(), all.done(), all.passedOver(), affected, Optional.of(notes));
         }
 
         Progress affecting(List<AffectedConsumers> consumers) {
@@ -70,6 +75,7 @@ record Actions(Backend backend) {
             case DISCARD_ALL -> changeAll(in, criteria -> operations.discard(criteria, intent, progress));
             case DISCARD_UNPUBLISHED -> discardUnpublished(in, progress);
             case RETRY_ALL -> operations.retry(in.criteria(EventState.WAITING), intent);
+            case RETRY_FAILED -> retryFailed(in, progress);
             case REPUBLISH_SELECTED -> changeSelected(in, id -> operations.republish(id, intent));
             case DISCARD_SELECTED -> changeSelected(in, id -> operations.discard(id, intent));
             case REPLAY -> replay(in.criteria(EventState.PUBLISHED), intent, progress);
@@ -108,9 +114,12 @@ record Actions(Backend backend) {
         }
         DiscardReport report =
                 backend.operations.discardUnpublished(in.criteria(EventState.WAITING), in.intent(), progress);
-        BulkOutcome all = report.outcome();
-        return new Progress(
-                true, all.matched(), all.done(), all.passedOver(), report.affected(), Optional.of(report.notes()));
+        return Progress.last(report.outcome(), report.affected(), report.notes());
+    }
+
+    private Progress retryFailed(Parameters in, Consumer<BulkOutcome> progress) {
+        RetryReport report = backend.operations.retryFailed(in.criteria(EventState.WAITING), in.intent(), progress);
+        return Progress.last(report.outcome(), report.affected(), report.notes());
     }
 
     private Progress changeSelected(Parameters in, Function<UUID, Outcome> operation) {

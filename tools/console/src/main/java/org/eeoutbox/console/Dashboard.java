@@ -66,6 +66,13 @@ record Dashboard(
             return Urgency.NONE;
         }
 
+        /** Whether to offer a retry. Waiting events that block no aggregate may only be scheduled. */
+        boolean mayHaveFailed() {
+            return counts.filter(all -> all.quarantined().value() > 0
+                            || (all.blocked().value() > 0 && all.waiting().value() > 0))
+                    .isPresent();
+        }
+
         /** Whether the badges say it all. A status may explain why events wait although it is OK. */
         boolean isBrief() {
             return urgency() == Urgency.NONE

@@ -48,6 +48,10 @@ enum OperatorAction implements ConsoleRoute {
             "Retry all now",
             FILTERS + " includeParked",
             "Retries the matching events that have failed, without waiting for their back-off. Remove the cause first, since another failure uses an attempt."),
+    RETRY_FAILED(
+            "Retry failed events",
+            FILTERS,
+            "Retries the matching events that are retrying or quarantined, including parked ones, with fresh attempts. Remove the cause first."),
     REPUBLISH_SELECTED(
             "Retry selected", "ids until", "Retries the selected quarantined events. Remove the cause first."),
     DISCARD_SELECTED(
@@ -96,7 +100,7 @@ enum OperatorAction implements ConsoleRoute {
     }
 
     boolean isBulk() {
-        return changesQuarantined() || this == REPLAY || this == DISCARD_UNPUBLISHED;
+        return changesQuarantined() || this == REPLAY || this == RETRY_FAILED || this == DISCARD_UNPUBLISHED;
     }
 
     private boolean changesQuarantined() {

@@ -42,13 +42,22 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
                 if (entry.at().isBefore(shownAt)) {
                     return Optional.empty();
                 }
-                if (action.path().startsWith(entry.action()) && hasReason(entry) && hasTarget(entry)) {
+                if (hasAction(entry) && hasReason(entry) && hasTarget(entry)) {
                     return Optional.of(entry);
                 }
             }
             cursor = page.next();
         } while (cursor.isPresent());
         return Optional.empty();
+    }
+
+    private boolean hasAction(AuditEntry entry) {
+        OperatorAction auditedAs = action == OperatorAction.RETRY_FAILED ? OperatorAction.REPUBLISH : action;
+        return auditedAs.path().startsWith(entry.action());
+    }
+
+    private boolean retriesMany() {
+        return action == OperatorAction.RETRY_ALL || action == OperatorAction.RETRY_FAILED;
     }
 
     private boolean hasReason(AuditEntry entry) {
@@ -61,7 +70,7 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
             return entry.channel()
                     .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
         }
-        if (action == OperatorAction.RETRY_ALL && (entry.channel().isEmpty() || isParkedForAnother(entry))) {
+        if (retriesMany() && (entry.channel().isEmpty() || isParkedForAnother(entry))) {
             return false;
         }
         if (action.parameters().contains("id")) {
@@ -77,8 +86,10 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
 
     /** A replay or a retry for a consumer is audited on the channel of its parked events. */
     private String asFiltered(String channel) {
-        boolean parked = (action == OperatorAction.REPLAY || action == OperatorAction.RETRY_ALL)
-                && (in.optional("consumer").isPresent() || in.flag("includeParked"))
+        boolean parked = (action == OperatorAction.REPLAY || retriesMany())
+                && (in.optional("consumer").isPresent()
+                        || in.flag("includeParked")
+                        || action == OperatorAction.RETRY_FAILED)
                 && ParkingChannel.holds(channel, in.optional("channel"), in.optional("consumer"));
         return parked ? in.optional("channel").orElse(channel) : channel;
     }

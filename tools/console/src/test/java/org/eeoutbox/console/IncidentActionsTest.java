@@ -21,17 +21,35 @@ class IncidentActionsTest extends EmbeddedConsole {
 
     @ParameterizedTest
     @ValueSource(strings = {"orders", "orders@billing"})
-    void theOverviewRetriesEventsNowAndOnlyOnce(String storedOn) {
+    void theListRetriesEventsNowAndOnlyOnce(String storedOn) {
         TABLES.postpone("retry", "ConnectException");
         TABLES.park(storedOn, "1");
-        assertThat(VIEWER.get("").text()).doesNotContain("Retry now");
-        Reply form = press("", "Retry now");
+        assertThat(VIEWER.get("events?state=waiting").text()).doesNotContain("Retry all");
+        Reply form = press("events?state=waiting&channel=orders", "Retry all matches now");
 
         assertThat(OPERATOR.submit(form, REASON).text()).contains("now: 1.");
 
         assertThat(TABLES.sql("SELECT id FROM outbox_waiting WHERE available_at <= NOW()"))
                 .containsExactly(Tables.POISON.toString());
         assertThat(OPERATOR.submit(form, REASON).text()).contains("has already run");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "orders@billing"})
+    void theOverviewRetriesAllThatFailedAfterAPreviewAndOnlyOnce(String storedOn) {
+        TABLES.postpone("retry", "ConnectException");
+        TABLES.quarantineUnordered(1);
+        TABLES.park(storedOn, "1");
+        String due = "SELECT id FROM outbox_waiting WHERE available_at <= NOW()";
+        assertThat(VIEWER.get("").html().select("a[href*=retry-failed]")).isEmpty();
+
+        Reply preview = OPERATOR.submit(press("", "Retry failed"), REASON);
+        assertThat(preview.text()).contains("2 of 2", "1 retrying, 1 quarantined");
+        assertThat(TABLES.sql(due)).isEmpty();
+
+        assertThat(OPERATOR.submit(preview, REASON).text()).contains("Finished: 2 of 2");
+        assertThat(TABLES.sql(due)).hasSize(2);
+        assertThat(OPERATOR.submit(preview, REASON).text()).contains("has already run");
     }
 
     @Test

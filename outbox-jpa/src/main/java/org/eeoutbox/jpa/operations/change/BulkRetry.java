@@ -25,6 +25,11 @@ import org.eeoutbox.spi.ShardId;
 /** Makes the retries of many events due, and explains what else they wait for. For one run. */
 public final class BulkRetry {
 
+    static final String OPEN_CIRCUIT = "Some wait for an open circuit breaker, which only a successful call closes."
+            + " It tries one event every few seconds, and the others follow its first success.";
+    static final String NOT_PARKED =
+            "A broker's message that is not parked waits in its node's memory, and a restart retries it.";
+
     private final Operator operator;
     private final Intent intent;
 
@@ -93,16 +98,15 @@ public final class BulkRetry {
             session.pauseNote(channel).ifPresent(note -> text.append(" " + note));
         }
         if (circuitOpen) {
-            text.append(" Some wait for an open circuit breaker, which only a successful call closes."
-                    + " It tries one event every few seconds, and the others follow its first success.");
+            text.append(" " + OPEN_CIRCUIT);
         }
         return text.toString();
     }
 
     private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
         String text =
-                "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'republish'."
-                        + " A broker's message that is not parked waits in its node's memory, and a restart retries it.";
+                "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
+                        + NOT_PARKED;
         if (criteria.consumer().isPresent() && !session.hasVersion(DiagnosisColumns.CONSUMER_VERSION)) {
             return text
                     + " On this schema version a consumer matches only parked events, so select the others by their channel.";

@@ -40,24 +40,33 @@ public final class EventActions {
     public static Decision republish(Session session, UUID id) throws SQLException {
         LocatedEvent row = locked(session, id);
         if (row != null && (awaitsRetry(row.info()) || backsOff(session, row.info()))) {
-            session.transitions(row.shardId()).restartAttempts(id);
-            String soon = session.soon(row.aggregate().channel());
-            return NamedEvent.read(session, row.info()).done("will be retried " + soon + ".");
+            return restartAttempts(session, row);
         }
         return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
     }
 
     /** The caller holds the lock. A skipped event is sent like a replay, so that it cannot block its aggregate again. */
     public static Decision republish(Session session, LocatedEvent row) throws SQLException {
-        boolean blocks = isBlocker(session, row);
-        boolean skipped = !blocks && row.info().sequence().isPresent();
+        boolean skipped = isSkipped(session, row);
         NamedEvent event = NamedEvent.read(session, row.info());
         session.transitions(row.shardId()).requeue(row.id(), skipped ? Waiting.REPLAY : Waiting.RETRY);
         String retried = "will be retried " + session.soon(row.aggregate().channel());
         if (skipped) {
             return event.done(retried + ", out of order: its aggregate has skipped it.");
         }
-        return event.done(retried + (blocks ? ", followed by its successors." : "."));
+        return event.done(retried + (row.info().sequence().isPresent() ? ", followed by its successors." : "."));
+    }
+
+    /** Retries a waiting event now, with all its attempts. The caller holds the lock. */
+    static Decision restartAttempts(Session session, LocatedEvent row) throws SQLException {
+        session.transitions(row.shardId()).restartAttempts(row.id());
+        String soon = session.soon(row.aggregate().channel());
+        return NamedEvent.read(session, row.info()).done("will be retried " + soon + ".");
+    }
+
+    /** Whether a quarantined event's aggregate has continued without it. */
+    static boolean isSkipped(Session session, LocatedEvent row) throws SQLException {
+        return row.info().sequence().isPresent() && !isBlocker(session, row);
     }
 
     /** Deletes an event that is quarantined, awaits a retry, is its aggregate's next one, or waits without blocking another. */
