@@ -110,9 +110,9 @@ class NoEffectTest {
         order.backOff();
         order.quarantineFor("mailer");
 
-        assertThat(order.change("retry --all", 0)).contains("were not retried", "'outboxctl republish'");
+        assertThat(order.change("retry --all", 0)).contains("were not retried", "--failed");
 
-        order.change("republish --all", 0);
+        order.change("retry --all --failed", 0);
         assertThat(order.channelsIn("quarantine")).isEmpty();
     }
 
@@ -137,6 +137,46 @@ class NoEffectTest {
         order.sql.update("UPDATE outbox_channel SET shards = -1 WHERE channel = 'orders'");
 
         assertThat(order.change("pause orders", 0)).contains("does not stop its events", "external reader");
+    }
+
+    @Test
+    void aDiscardedEventIsCalledThat() throws SQLException {
+        order.change("discard " + EVENT, 0);
+
+        for (String command : new String[] {"retry ", "discard ", "repair --tombstone "}) {
+            assertThat(order.change(command + EVENT, 1))
+                    .contains("'billing'", "discarded it at", "(test)")
+                    .doesNotContain("was published");
+        }
+        order.sql.update("DELETE FROM outbox_published");
+        assertThat(order.change("retry " + EVENT, 1)).contains("'billing'", "discarded it at");
+    }
+
+    @Test
+    void aRepairNamesTheBackOffThatRemains() throws SQLException {
+        order.backOff();
+
+        assertThat(order.change("repair --set-header fixed=yes " + EVENT, 0))
+                .contains("headers [fixed].", "next retry is due at", "unless you retry it now");
+
+        order.change("retry " + EVENT, 0);
+        assertThat(order.change("repair --tombstone " + EVENT, 0)).doesNotContain("next retry");
+    }
+
+    @Test
+    void aDiscardAsksForAPauseOnlyIfTheConsumerMayRun() throws SQLException {
+        String preview = "discard --include-unpublished --consumer billing --reason test --dry-run";
+        assertThat(order.run(preview, 0)).contains("is not paused");
+        order.sql.update(
+                "INSERT INTO outbox_report (node, node_name, started_at, stopped, seen_at, channel, consumer, reception)"
+                        + " VALUES (RANDOM_UUID(), 'shop-1', NOW(), FALSE, NOW(), 'orders', 'billing', 'local')");
+        assertThat(order.run(preview, 0)).contains("is not paused");
+
+        order.sql.update("UPDATE outbox_report SET stopped = TRUE, seen_at = DATEADD(MINUTE, -2, NOW())");
+        assertThat(order.run(preview, 0)).doesNotContain("is not paused");
+
+        order.sql.update("UPDATE outbox_report SET stopped = FALSE, seen_at = NOW(), consumer = 'billing-2'");
+        assertThat(order.run(preview, 0)).doesNotContain("is not paused");
     }
 
     private void encrypt() throws SQLException {

@@ -130,7 +130,7 @@ class ParkedEventsTest {
         sql.update("UPDATE outbox_waiting SET headers = ?", "{\"ce.id\":\"7\",\"id\":\"203\"}");
 
         assertThat(run("repair --reason r --yes --header customer=acme " + COPY).out())
-                .contains("headers [ce.id, customer], removed headers [id].");
+                .contains("headers [customer], removed headers [id].");
     }
 
     @Test

@@ -84,13 +84,15 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
     }
 
     private void edit(Content content, Parameters in) {
+        HeaderFields fields = HeaderFields.split(content.headers(), new Actions(backend).isParked(in.id()));
         html.put("tooLarge", content.payload().length() > MAX_EDITABLE);
         html.putInput(
                 OperatorAction.REPAIR,
                 in.with("payload", content.payload())
                         .with("encoding", content.encoding())
                         .with("contentType", content.contentType())
-                        .with("headers", content.headers()));
+                        .with("headers", fields.headers())
+                        .with("metadata", fields.metadata()));
         html.put("ciphertext", isCiphertext(content.contentType(), content.encoding()));
         html.put("shellReason", ShellWord.of(Log.oneLine(in.optional("reason").orElse(""))));
         backend.operations.show(in.id()).ifPresent(row -> nameForShell(row.event()));

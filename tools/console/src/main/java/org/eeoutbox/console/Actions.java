@@ -55,7 +55,8 @@ record Actions(Backend backend) {
         Intent intent = in.intent();
         Consumer<BulkOutcome> progress = outcome -> listener.accept(Progress.of(false, outcome));
         if (action.isBulk() || action == OperatorAction.RETRY_ALL) {
-            new Queries(backend).requireKnownChannel(in);
+            new Queries(backend)
+                    .requireKnownChannel(action == OperatorAction.RETRY_FAILED ? in.with("includeParked", "true") : in);
         }
         return switch (action) {
             case REVEAL -> Content.of(reveal(in.id(), intent), isParked(in.id()));
@@ -157,7 +158,7 @@ record Actions(Backend backend) {
         return backend.inspection.reveal(id, intent.reason()).orElseThrow(() -> HttpError.noEvent(id));
     }
 
-    private boolean isParked(UUID id) {
+    boolean isParked(UUID id) {
         return backend.operations
                 .show(id)
                 .flatMap(details ->
@@ -178,6 +179,8 @@ record Actions(Backend backend) {
         return new Repaired(
                 outcome.done(),
                 outcome.explanation(),
-                intent.dryRun() ? Optional.of(edit.changes()) : Optional.empty());
+                intent.dryRun()
+                        ? Optional.of(edit.changes(in.optional("metadata").isPresent()))
+                        : Optional.empty());
     }
 }

@@ -7,11 +7,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -43,8 +41,19 @@ record Edit(EventContent before, EventContent after, boolean parked) {
             throw HttpError.badRequest(
                     "The event is encrypted, and the new payload is not. Use outboxctl repair with the application's keys.");
         }
-        String headers = in.values().getOrDefault("headers", stored.headers().orElse(""));
+        String headers = headers(stored.headers().orElse("{}"), parked, in);
         return new Edit(stored, new EventContent(type, payload, headers.isBlank() ? "{}" : headers), parked);
+    }
+
+    /** Without the field {@code metadata}, the field {@code headers} replaces all headers. */
+    private static String headers(String stored, boolean parked, Parameters in) {
+        String metadata = in.optional("metadata").orElse(null);
+        if (metadata == null) {
+            return in.values().getOrDefault("headers", stored);
+        }
+        HeaderFields shown = HeaderFields.split(stored, parked);
+        HeaderFields edited = new HeaderFields(in.values().getOrDefault("headers", shown.headers()), metadata);
+        return edited.equals(shown) ? stored : edited.joined();
     }
 
     private static byte[] decode(String text, String encoding, String type, boolean parked) {
@@ -69,10 +78,11 @@ record Edit(EventContent before, EventContent after, boolean parked) {
         Repair repair = after.payload().map(Repair::payload).orElseGet(Repair::tombstone);
         String headers = after.headers().orElseThrow();
         if (!headers.equals(before.headers().orElse("{}"))) {
-            Map<String, String> parsed = new TreeMap<>();
-            ConsoleJson.object("'headers'", headers)
-                    .forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
-            storedMetadata().forEach(name -> parsed.putIfAbsent(name, ""));
+            Map<String, String> parsed = HeaderFields.parse("headers", headers);
+            // A repair keeps a parked event's metadata unless it empties them, but the diff shows them as removed.
+            String metadata =
+                    HeaderFields.split(before.headers().orElse("{}"), parked).metadata();
+            HeaderFields.parse("metadata", metadata).keySet().forEach(name -> parsed.putIfAbsent(name, ""));
             boolean samePayload =
                     Arrays.equals(before.payload().orElse(null), after.payload().orElse(null));
             repair = samePayload ? Repair.headers(parsed) : repair.withHeaders(parsed);
@@ -80,25 +90,18 @@ record Edit(EventContent before, EventContent after, boolean parked) {
         return after.contentType().equals(before.contentType()) ? repair : repair.withContentType(after.contentType());
     }
 
-    /** A repair keeps these headers of a parked event unless it empties them, but the diff shows them as removed. */
-    private List<String> storedMetadata() {
-        try {
-            return ConsoleJson.object("'headers'", before.headers().orElse("{}")).keySet().stream()
-                    .filter(name -> parked && ParkingChannel.isMetadata(name))
-                    .toList();
-        } catch (HttpError damaged) {
-            return List.of();
-        }
-    }
-
-    List<Diff> changes() {
+    /** Compares the metadata separately if the request has them in a field of their own. */
+    List<Diff> changes(boolean separateMetadata) {
         Content old = Content.of(before, parked);
         Content edited = Content.of(after, parked);
+        HeaderFields oldFields = HeaderFields.split(old.headers(), parked && separateMetadata);
+        HeaderFields newFields = HeaderFields.split(edited.headers(), parked && separateMetadata);
         return Stream.of(
                         Diff.of("payload", old.payload(), edited.payload()),
                         Diff.of("encoding", old.encoding(), edited.encoding()),
                         Diff.of("contentType", old.contentType(), edited.contentType()),
-                        Diff.of("headers", old.headers(), edited.headers()))
+                        Diff.of("headers", oldFields.headers(), newFields.headers()),
+                        Diff.of("metadata", oldFields.metadata(), newFields.metadata()))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -8,7 +8,7 @@ enum OperatorAction implements ConsoleRoute {
     REVEAL("Show payload", "id consumer", "Shows the payload and headers. The audit log records that you saw them."),
     REPAIR(
             "Repair",
-            "id consumer payload encoding contentType headers",
+            "id consumer payload encoding contentType headers metadata",
             "Replaces the event's content. You see the stored content first, which the audit log records."),
     REPUBLISH(
             "Retry",

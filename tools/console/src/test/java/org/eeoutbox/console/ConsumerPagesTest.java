@@ -89,9 +89,34 @@ class ConsumerPagesTest extends EmbeddedConsole {
         Reply editor = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
         assertThat(editor.html().select("[name=payload]").val()).isEqualTo(Tables.PAYLOAD);
 
-        OPERATOR.submit(OPERATOR.submit(editor, Map.of("payload", "{}", "headers", "{\"ce.id\":\"2\"}")), Map.of());
+        OPERATOR.submit(OPERATOR.submit(editor, Map.of("payload", "{}", "metadata", "{\"ce.id\":\"2\"}")), Map.of());
 
         assertThat(TABLES.poison().payload()).contains("{}".getBytes(UTF_8));
+        assertThat(TABLES.poison().headers()).contains("{\"ce.id\":\"2\"}");
+    }
+
+    @Test
+    void theEditorFoldsTheMetadataAwayAndReportsOnlyWhatChanged() {
+        TABLES.park(CHANNEL, "1");
+        Reply editor = OPERATOR.submit(OPERATOR.get("repair?id=" + Tables.POISON), REASON);
+        assertThat(editor.html().select("[name=headers]").val()).isEqualTo("{}");
+        assertThat(editor.html().select("details:not([open]) [name=metadata]").val())
+                .contains("ce.id");
+        assertThat(OPERATOR.submit(editor, Map.of()).text()).contains("The content is the same");
+
+        Reply diff = OPERATOR.submit(editor, Map.of("headers", "{\"region\":\"eu\"}"));
+
+        assertThat(diff.html().select("h3 + pre").text()).contains("region").doesNotContain("ce.");
+        assertThat(OPERATOR.submit(diff, Map.of()).text()).contains("was repaired: headers [region].");
+        assertThat(TABLES.poison().headers().orElseThrow()).contains("region", "ce.id", "ce.type");
+    }
+
+    @Test
+    void aScriptsHeadersReplaceTheMetadataToo() {
+        TABLES.park(CHANNEL, "1");
+
+        OPERATOR.api("repair", Map.of("id", Tables.POISON.toString(), "reason", "r", "headers", "{\"ce.id\":\"2\"}"));
+
         assertThat(TABLES.poison().headers()).contains("{\"ce.id\":\"2\"}");
     }
 

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.AuditRecord.Discarded;
@@ -85,6 +86,18 @@ public record AuditLog(Session session) {
     public Optional<String> describeDiscard(UUID event) throws SQLException {
         return lastDiscard(Fragment.of("event_id = ? AND at >= ?", event, EventIds.earliest(event)))
                 .map(ReleasedSentences::quote);
+    }
+
+    /** For which consumer an event's parked copy was last discarded, and by whom, as the rest of a sentence about the event. */
+    public Optional<String> describeDiscardOfCopy(UUID event) throws SQLException {
+        if (!session.hasVersion(Audit.ORIGIN_ID_VERSION)) {
+            return Optional.empty();
+        }
+        return lastDiscard(Fragment.of("origin_id = ? AND at >= ?", event.toString(), EventIds.earliest(event)))
+                .flatMap(discard -> discard.channel()
+                        .flatMap(ParkingChannel::parse)
+                        .map(parked -> "no longer waits for the consumer '" + parked.consumer() + "'"
+                                + ReleasedSentences.quote(discard)));
     }
 
     /** Selects NULL for the columns that the tables do not have yet. */

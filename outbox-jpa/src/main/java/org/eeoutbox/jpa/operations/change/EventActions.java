@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.change;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -140,10 +141,21 @@ public final class EventActions {
         NamedEvent event = NamedEvent.read(session, row.info());
         if (same) {
             // This still counts as done, so that a script can repeat its repair.
-            return event.done("is unchanged, because the new content is the same as the stored content.");
+            return event.done("is unchanged, because the new content is the same as the stored content."
+                    + remainingWait(session, row.info()));
         }
-        return event.done("was repaired: " + changes.get() + "."
-                + (isQuarantined(row.info()) ? " It stays quarantined until you retry it." : ""));
+        return event.done("was repaired: " + changes.get() + "." + remainingWait(session, row.info()));
+    }
+
+    /** A repair does not retry its event, since the operator may have more to change. */
+    private static String remainingWait(Session session, EventInfo event) throws SQLException {
+        if (isQuarantined(event)) {
+            return " It stays quarantined until you retry it.";
+        }
+        Instant due = event.waiting().flatMap(EventInfo.Waiting::until).orElse(Instant.MIN);
+        return event.hasFailed() && due.isAfter(session.sql().now())
+                ? " Its next retry is due at " + due.truncatedTo(ChronoUnit.SECONDS) + ", unless you retry it now."
+                : "";
     }
 
     /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
@@ -240,6 +252,11 @@ public final class EventActions {
             Decision delivered = NamedEvent.read(session, row.get().info())
                     .rejected(describeState(session, row.get().info()) + ".");
             return Decision.rejected(delivered.detail(), null, id).shownAs(delivered.explanation());
+        }
+        Optional<String> discarded =
+                copies.isEmpty() ? new AuditLog(session).describeDiscardOfCopy(id) : Optional.empty();
+        if (discarded.isPresent()) {
+            return Decision.rejected("Event " + id + " " + discarded.get() + ".", null, id);
         }
         String state = row.isPresent()
                 ? describeState(session, row.get().info())

@@ -85,12 +85,7 @@ record EventRepair(Session session, Repair repair) {
             Map<String, String> stored = Headers.fromDamagedColumn(column.orElse(null));
             Map<String, String> headers = headers(event, column, stored);
             assignments.add(Fragment.of("headers = ?", Headers.toColumn(session.sql(), headers)));
-            changes.add("headers " + headers.keySet());
-            Set<String> removed = new TreeSet<>(stored.keySet());
-            removed.removeAll(headers.keySet());
-            if (!removed.isEmpty()) {
-                changes.add("removed headers " + removed);
-            }
+            changes.add(describeChanges(stored, headers));
         }
         if (event.state() == EventState.QUARANTINED) {
             assignments.add(Fragment.of("quarantined_at = CURRENT_TIMESTAMP"));
@@ -98,6 +93,17 @@ record EventRepair(Session session, Repair repair) {
         return update(event, Fragment.join(", ", assignments))
                 ? Optional.of(String.join(", ", changes))
                 : Optional.empty();
+    }
+
+    private static String describeChanges(Map<String, String> before, Map<String, String> after) {
+        Map<String, String> changed = new TreeMap<>(after);
+        before.forEach(changed::remove);
+        Set<String> removed = new TreeSet<>(before.keySet());
+        removed.removeAll(after.keySet());
+        if (removed.isEmpty()) {
+            return "headers " + changed.keySet();
+        }
+        return (changed.isEmpty() ? "" : "headers " + changed.keySet() + ", ") + "removed headers " + removed;
     }
 
     private Map<String, String> headers(EventInfo event, Optional<String> column, Map<String, String> stored)

@@ -28,6 +28,7 @@ import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
+import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.state.QueueRemoval;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
@@ -224,8 +225,11 @@ public final class UnpublishedDiscard {
             notes.add("No unpublished event matches. Published events cannot be discarded.");
         }
         notes.addAll(remaining);
+        NodeReports reports = session.reports();
         for (String channel : channels) {
-            if (!session.isRelayPaused(channel) && !session.stoppedChannels().containsKey(channel)) {
+            if (!runsNowhere(channel, reports)
+                    && !session.isRelayPaused(channel)
+                    && !session.stoppedChannels().containsKey(channel)) {
                 String subject = ParkingChannel.parse(channel)
                         .map(parked -> "The consumer '" + parked.consumer())
                         .orElse("The channel '" + channel);
@@ -244,5 +248,16 @@ public final class UnpublishedDiscard {
                 until,
                 channels.stream().map(consumers::of).toList(),
                 notes);
+    }
+
+    /** Whether a channel holds the parked events of a consumer that, by the nodes' reports, no node runs. */
+    private static boolean runsNowhere(String channel, NodeReports reports) {
+        ParkingChannel parked = ParkingChannel.parse(channel).orElse(null);
+        boolean nodesReport =
+                !reports.running().isEmpty() || reports.latest(channel).isPresent();
+        return parked != null
+                && nodesReport
+                && !reports.hasUnreported(parked.channel())
+                && reports.runningWith(channel).isEmpty();
     }
 }
