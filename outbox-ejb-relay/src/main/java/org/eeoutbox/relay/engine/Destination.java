@@ -65,6 +65,11 @@ public interface Destination {
         return UNLIMITED;
     }
 
+    /** Whether a retry gets the next free capacity, when a claim also has a first attempt to send. Must not block. */
+    default boolean wantsRetry() {
+        return true;
+    }
+
     /**
      * Registers what to run, on any thread, when the capacity may have grown. All stores share a channel's capacity, and
      * only the default store's destination is asked.

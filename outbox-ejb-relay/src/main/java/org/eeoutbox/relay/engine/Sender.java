@@ -44,7 +44,6 @@ final class Sender {
     private final long timeoutNanos;
     private final Destination destination;
     private final boolean pipelines;
-    private final RetryTurns turns = new RetryTurns();
     private long deadline;
     private long acks;
     private long brokerLatency;
@@ -211,11 +210,10 @@ final class Sender {
         // One worker at a time. A send beyond the capacity could wait behind hanging calls, reserved for this node.
         synchronized (channel.shared()) {
             while (!batch.ready.isEmpty() && hasCapacity()) {
-                Send next = batch.ready.remove(turns.isRetryNext());
+                Send next = batch.ready.remove(destination);
                 if (!destination.holdsBack(next.claimed)) {
                     send(next);
                 }
-                turns.taken(next.claimed);
             }
         }
     }
@@ -297,7 +295,6 @@ final class Sender {
     private void confirmed(Send send) {
         send.batch.move(send, SendState.ACKED);
         acks++;
-        turns.ended(send.claimed, /* failed= */ false);
         brokerLatency = destination.tracksSends() ? 0 : send.nanosToAnswer();
         channel.confirmed(send.event.id());
         if (send.claimed.isRetry()) {
@@ -343,7 +340,6 @@ final class Sender {
             relay.listeners().aborted(send.event);
             send.batch.fail(send, failures.decided(send.claimed, decided, false));
         } else {
-            turns.ended(send.claimed, /* failed= */ true);
             relay.listeners().consumerFailed(send.event, decided.cause());
             Trouble trouble = failures.sort(send.event, decided);
             blame(send, trouble, decided.cause(), false, last -> failures.decided(send.claimed, decided, last));

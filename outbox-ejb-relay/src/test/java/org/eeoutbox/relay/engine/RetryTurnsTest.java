@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.engine.SendResult.Decided;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,19 +23,12 @@ class RetryTurnsTest extends RelayFixture {
             new Decided(Decided.Kind.ATTEMPT, "billing", new IOException(), Optional.of(Duration.ofHours(1)));
 
     @ParameterizedTest
-    @CsvSource({"FFFnnnn, nFnnnFF", "SSSnnnn, nSnSnSn", "SSSffff, fSfSfSf"})
-    void retriesAndNewEventsAlternateUntilARetryFails(String stored, String called) {
-        assertThat(deliver(stored)).isEqualTo(called);
+    @CsvSource({"FFFnnnn, 2, nFnFnFn", "SSSffff, 3, ffSffSS", "FFnn, 9, nnFF", "nnSS, 1, SSnn"})
+    void theDestinationChoosesBetweenRetriesAndNewEvents(String stored, int retryEvery, String called) {
+        assertThat(deliver(stored, retryEvery)).isEqualTo(called);
     }
 
-    @Test
-    void aBacklogStarvesNoRetryAndASuccessRestoresTheTurns() {
-        String twenty = "n".repeat(20);
-
-        assertThat(deliver("FFSS" + "n".repeat(43))).isEqualTo("nF" + twenty + "F" + twenty + "SnSn");
-    }
-
-    private String deliver(String kinds) {
+    private String deliver(String kinds, int retryEvery) {
         for (int i = 0; i < kinds.length(); i++) {
             char kind = kinds.charAt(i);
             if (Character.isUpperCase(kind)) {
@@ -45,7 +37,7 @@ class RetryTurnsTest extends RelayFixture {
                 store.append(SHARD, String.valueOf(kind), false);
             }
         }
-        OneAtATime consumer = new OneAtATime();
+        OneAtATime consumer = new OneAtATime(retryEvery);
         Relay relay = relay(consumer, CONFIG, consumer);
         relay.start();
         beatUntil(relay, () -> consumer.calls.size() == kinds.length());
@@ -56,6 +48,16 @@ class RetryTurnsTest extends RelayFixture {
     private static final class OneAtATime implements BrokerDestination, RelayListener {
         final List<String> calls = new CopyOnWriteArrayList<>();
         private final AtomicInteger results = new AtomicInteger();
+        private final int retryEvery;
+
+        OneAtATime(int retryEvery) {
+            this.retryEvery = retryEvery;
+        }
+
+        @Override
+        public boolean wantsRetry() {
+            return (calls.size() + 1) % retryEvery == 0;
+        }
 
         @Override
         public Sends open(Supplier<List<List<Claimed>>> chains) {

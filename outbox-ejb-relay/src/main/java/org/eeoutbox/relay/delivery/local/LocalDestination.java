@@ -10,7 +10,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -67,7 +66,6 @@ public final class LocalDestination implements Destination {
     private final StoreHandle store;
     private final Map<UUID, DeliveryJob> sends = new ConcurrentHashMap<>();
     private final DeliveredAhead ahead;
-    private final AtomicBoolean lastRetryFailed = new AtomicBoolean();
     private final List<Runnable> capacityListeners = new CopyOnWriteArrayList<>();
     private volatile Consumer<ShardId> wakeRelay = shard -> {};
     private final PoolShortage shortage;
@@ -126,7 +124,7 @@ public final class LocalDestination implements Destination {
     private void submit(LocalClaim.Link link, Consumer<SendResult> result) {
         CompletableFuture<SendResult> ended = new CompletableFuture<>();
         UUID id = link.row.event().id();
-        DeliveryJob job = shared.source().submit(id, new RowTask(link, ahead, lastRetryFailed, ended::complete));
+        DeliveryJob job = shared.source().submit(id, new RowTask(link, ahead, ended::complete));
         sends.put(id, job);
         var unused = ended.thenAccept(outcome -> {
             sends.remove(id, job);
@@ -142,6 +140,11 @@ public final class LocalDestination implements Destination {
     @Override
     public int capacity() {
         return shared.gate().holdsJobsOf(store.name()) ? 0 : shared.source().capacity();
+    }
+
+    @Override
+    public boolean wantsRetry() {
+        return shared.source().wantsRetry();
     }
 
     @Override

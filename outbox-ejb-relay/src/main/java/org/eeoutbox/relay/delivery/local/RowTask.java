@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery.local;
 
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.TenantException;
@@ -23,12 +22,11 @@ final class RowTask implements BatchableTask, StoreGate.Task {
     private final LocalClaim.Link link;
     private final Delivery delivery;
     private final DeliveredAhead ahead;
-    private final AtomicBoolean lastRetryFailed;
     private final Consumer<SendResult> result;
+    private volatile boolean succeeded;
     private volatile @Nullable TenantException refusal;
 
-    RowTask(LocalClaim.Link link, DeliveredAhead ahead, AtomicBoolean lastRetryFailed, Consumer<SendResult> result) {
-        this.lastRetryFailed = lastRetryFailed;
+    RowTask(LocalClaim.Link link, DeliveredAhead ahead, Consumer<SendResult> result) {
         this.ahead = ahead;
         this.link = link;
         this.delivery = link.delivery();
@@ -48,16 +46,18 @@ final class RowTask implements BatchableTask, StoreGate.Task {
                 : finish(action.toResult());
     }
 
-    /** Once a retry has succeeded, the others take their turn again, and so drain at full speed after a fix. */
     @Override
-    public boolean givesWay() {
-        return link.row.isRetry() && lastRetryFailed.get();
+    public boolean isRetry() {
+        return link.row.isRetry();
+    }
+
+    @Override
+    public boolean hasSucceeded() {
+        return succeeded;
     }
 
     private DeliveryJob.Next finish(SendResult ended) {
-        if (link.row.isRetry()) {
-            lastRetryFailed.set(!ended.equals(SendResult.ACKED));
-        }
+        succeeded = ended.equals(SendResult.ACKED);
         return DeliveryJob.Next.finish(() -> result.accept(ended));
     }
 

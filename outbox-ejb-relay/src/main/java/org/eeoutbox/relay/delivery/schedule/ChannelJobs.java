@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.delivery.schedule;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -22,6 +24,7 @@ final class ChannelJobs {
         job.source.ready(job);
         work.signal();
     });
+    final List<JobSource> sources = new CopyOnWriteArrayList<>();
     final Set<JobRun> runs = new HashSet<>();
     final CallTimes times = new CallTimes();
     final CallThreads threads;

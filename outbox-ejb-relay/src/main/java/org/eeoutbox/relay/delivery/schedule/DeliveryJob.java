@@ -20,8 +20,13 @@ public final class DeliveryJob {
         /** A call has ignored its interrupt, and counts as failed. Another thread runs the task again, without waiting for it. */
         default void timedOut(Call call, CallTimeoutException cause) {}
 
-        /** Whether the task is a retry that will probably fail again, so that other jobs go first. Asked under the scheduler's lock. */
-        default boolean givesWay() {
+        /** Whether the task retries a stored event, and so runs within its source's {@link RetryShare}. Never changes. */
+        default boolean isRetry() {
+            return false;
+        }
+
+        /** Whether a retry's last run has delivered its event. */
+        default boolean hasSucceeded() {
             return false;
         }
 

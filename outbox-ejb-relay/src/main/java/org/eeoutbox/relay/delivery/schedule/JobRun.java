@@ -102,6 +102,22 @@ final class JobRun {
         batcher.observe(onDedicatedThread ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
     }
 
+    /** Reports the run's duration to the {@link RetryShare}s of the channel's sources. */
+    void reportToShares(List<JobSource> sources, long now) {
+        if (job.task.isRetry() && deferredUntil != null) {
+            job.source.retries.retryWasDeferred();
+        } else if (job.task.isRetry()) {
+            job.source.retries.retryEnded(now - takenAt, job.task.hasSucceeded());
+        } else if (deferredUntil == null) {
+            for (JobSource source : sources) {
+                if (calls == 0) {
+                    source.retries.firstAttemptBegan(); // It needed no call, as when its event was skipped or parked.
+                }
+                source.retries.firstAttemptEnded(now - takenAt);
+            }
+        }
+    }
+
     void begin(Call begun, CallTerms ofCall, long now) {
 
         call = begun;

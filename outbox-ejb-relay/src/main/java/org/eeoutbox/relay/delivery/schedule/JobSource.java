@@ -19,6 +19,8 @@ public final class JobSource {
     /** The number of this source's jobs that are ready, deferred, or running and not slow. */
     final AtomicInteger load = new AtomicInteger();
 
+    final RetryShare retries = new RetryShare();
+
     private final AtomicInteger deferred = new AtomicInteger();
 
     JobSource(ChannelJobs jobs, Batcher batching) {
@@ -65,6 +67,11 @@ public final class JobSource {
         // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
         int busy = load.get();
         return jobs.threads.usable() * batching.size() - busy;
+    }
+
+    /** Whether a retry should be submitted next, if there is also a first attempt. */
+    public boolean wantsRetry() {
+        return jobs.read(() -> retries.isRetryNext() && !jobs.lanes.hasReadyRetry(this));
     }
 
     /** The listener is run without the lock whenever the capacity may have grown. */

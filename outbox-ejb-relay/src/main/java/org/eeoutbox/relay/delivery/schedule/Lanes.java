@@ -18,22 +18,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of a scheduler's jobs. Only the first of each lane can run, and those run in the order in which they became ready, except
- * that failing retries give way. Not thread-safe.
+ * The order of a scheduler's jobs. Only the first of each lane can run, and those run in the order in which they became ready.
+ * Retries have a queue of their own, and {@link RetryShare} chooses between the two. Not thread-safe.
  */
 final class Lanes {
 
     private static final Comparator<DeliveryJob> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
 
-    /** How many jobs may pass a retry, so that a backlog does not starve it. */
-    private static final int MAX_PASSING = 20;
-
     private final Map<Object, Queue<DeliveryJob>> lanes = new HashMap<>();
     private final Queue<DeliveryJob> ready = new ArrayDeque<>();
+    private final Queue<DeliveryJob> readyRetries = new ArrayDeque<>();
     private final Queue<DeliveryJob> delayed = new PriorityQueue<>(BY_DUE_TIME);
     private final List<DeliveryJob> heldBack = new ArrayList<>();
     private final Consumer<DeliveryJob> onReady;
-    private int passing;
 
     Lanes(Consumer<DeliveryJob> onReady) {
         this.onReady = onReady;
@@ -53,26 +50,22 @@ final class Lanes {
 
     @Nullable
     DeliveryJob poll() {
-        DeliveryJob first = ready.peek();
-        if (first != null && first.task.givesWay() && passing < MAX_PASSING) {
-            DeliveryJob other = pollFirst(job -> !job.task.givesWay());
-            if (other != null) {
-                passing++;
-                return other;
-            }
-        }
-        passing = 0;
-        return ready.poll();
+        DeliveryJob retry = pollFirst(readyRetries, job -> job.source.retries.isRetryNext());
+        return retry != null ? retry : (ready.isEmpty() ? readyRetries : ready).poll();
+    }
+
+    boolean hasReadyRetry(JobSource source) {
+        return readyRetries.stream().anyMatch(job -> job.source.equals(source));
     }
 
     /** Removes and returns the first ready job that can share a batch with {@code first}. */
     @Nullable
     DeliveryJob pollBatchable(DeliveryJob first) {
-        return pollFirst(job -> job.batchable(1) > 0 && job.canShareBatchWith(first));
+        return pollFirst(ready, job -> job.batchable(1) > 0 && job.canShareBatchWith(first));
     }
 
-    private @Nullable DeliveryJob pollFirst(Predicate<DeliveryJob> which) {
-        for (Iterator<DeliveryJob> jobs = ready.iterator(); jobs.hasNext(); ) {
+    private static @Nullable DeliveryJob pollFirst(Queue<DeliveryJob> queue, Predicate<DeliveryJob> which) {
+        for (Iterator<DeliveryJob> jobs = queue.iterator(); jobs.hasNext(); ) {
             DeliveryJob job = jobs.next();
             if (which.test(job)) {
                 jobs.remove();
@@ -82,6 +75,7 @@ final class Lanes {
         return null;
     }
 
+    /** The number of ready first attempts. */
     int ready() {
         return ready.size();
     }
@@ -143,7 +137,7 @@ final class Lanes {
     }
 
     void makeReady(DeliveryJob job) {
-        ready.add(job);
+        (job.task.isRetry() ? readyRetries : ready).add(job);
         onReady.accept(job);
     }
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.function.LongSupplier;
@@ -28,7 +27,6 @@ public final class Scheduler {
     private final Batcher batcher;
     private final JobGate gate;
     private final ChannelJobs jobs;
-    private final List<JobSource> sources = new CopyOnWriteArrayList<>();
     private final Watchdog watchdog;
     private final Thread supervisor;
 
@@ -55,7 +53,7 @@ public final class Scheduler {
     }
 
     private JobSource add(JobSource source) {
-        sources.add(source);
+        jobs.sources.add(source);
         return source;
     }
 
@@ -145,6 +143,9 @@ public final class Scheduler {
                     JobRun run = new JobRun(
                             job, JobGroup.gather(job, jobs.lanes, batcher, idle), Thread.currentThread(), jobs.now());
                     job.tried = true;
+                    if (job.task.isRetry()) {
+                        job.source.retries.retryBegan();
+                    }
                     jobs.runs.add(run);
                     if (job.task.needsSpareThread()) {
                         watchdog.replace(run);
@@ -194,12 +195,13 @@ public final class Scheduler {
         if (finish != null && !run.abandoned) {
             finish.run();
         }
-        sources.forEach(JobSource::announceCapacity);
+        jobs.sources.forEach(JobSource::announceCapacity);
     }
 
     private void release(JobRun run, DeliveryJob.Next next) {
         jobs.runs.remove(run);
         run.reportTo(batcher, jobs.now());
+        run.reportToShares(jobs.sources, jobs.now());
         endDeferrals();
         gate.ended(run.job.task, run.replaced);
         if (run.onDedicatedThread) {
@@ -237,7 +239,7 @@ public final class Scheduler {
 
     /** Makes the deferred jobs ready whose wait is over, and returns whether there were any deferred ones. */
     private boolean endDeferrals() {
-        for (JobSource source : sources) {
+        for (JobSource source : jobs.sources) {
             if (source.hasDeferredJobs()) {
                 jobs.lanes.advance(DeliveryJob::isDeferralOver);
                 return true;
@@ -248,7 +250,7 @@ public final class Scheduler {
 
     private void supervise() {
         while (jobs.read(this::superviseUntilCapacityGrows)) {
-            sources.forEach(JobSource::announceCapacity);
+            jobs.sources.forEach(JobSource::announceCapacity);
         }
     }
 

@@ -53,6 +53,9 @@ final class Watchdog {
             }
         }
         run.begin(call, terms, now);
+        if (!run.job.task.isRetry()) {
+            jobs.sources.forEach(source -> source.retries.firstAttemptBegan());
+        }
         dedicateThreadIfDue(run, now);
         return CallSupervision.Admission.GRANTED;
     }

@@ -27,6 +27,7 @@ import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.rules.EventOrigin;
 import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
+import org.eeoutbox.relay.delivery.schedule.RetryShare;
 import org.eeoutbox.relay.engine.RelayConfig;
 
 /**
@@ -65,6 +66,9 @@ final class ModelNode {
     /** For each event that has succeeded in its first call, how long it has waited for that. */
     final List<Long> waits = new ArrayList<>();
 
+    /** The longest time for which a due retry has waited. */
+    long longestOverdue;
+
     final List<Arrival> effects = new ArrayList<>();
     final List<Arrival> quarantined = new ArrayList<>();
     final List<ModelCall> running = new ArrayList<>();
@@ -78,8 +82,10 @@ final class ModelNode {
     private final Deque<Event> retries = new ArrayDeque<>();
     private final Queue<Event> delayed = new PriorityQueue<>(Comparator.comparingLong(event -> event.dueAt));
 
-    /** The queues take turns, as the scheduler's sources and the relay's sends do. */
-    private final List<Deque<Event>> queues = new ArrayList<>(List.of(events, copies, retries));
+    /** The queues of first calls take turns, as the scheduler's sources do. */
+    private final List<Deque<Event>> queues = new ArrayList<>(List.of(events, copies));
+
+    private final RetryShare share = new RetryShare();
 
     /** Each aggregate's unfinished events, of which only the first is offered. */
     private final Map<Integer, Deque<Event>> unfinished = new HashMap<>();
@@ -113,18 +119,26 @@ final class ModelNode {
             while (!delayed.isEmpty() && delayed.peek().dueAt <= now) {
                 retries.add(delayed.remove());
             }
-            int next = 0;
-            while (next < queues.size() && hasThread()) {
-                if (offer(queues.get(next))) {
-                    queues.add(queues.remove(next));
-                    next = 0;
-                } else {
-                    next++;
-                }
+            boolean offered = true;
+            while (offered && hasThread()) {
+                offered = share.isRetryNext() ? offer(retries) || offerFirstCall() : offerFirstCall() || offer(retries);
+            }
+            if (!retries.isEmpty()) {
+                longestOverdue = Math.max(longestOverdue, now - retries.peek().dueAt);
             }
             promises.waiting(!events.isEmpty() || !copies.isEmpty(), !retries.isEmpty(), consumer::stoppingCalls, now);
         }
         return this;
+    }
+
+    private boolean offerFirstCall() {
+        for (int i = 0; i < queues.size(); i++) {
+            if (offer(queues.get(i))) {
+                queues.add(queues.remove(i));
+                return true;
+            }
+        }
+        return false;
     }
 
     private void arrive(Event event) {
@@ -212,6 +226,11 @@ final class ModelNode {
         call.until = now + Math.min(call.reply.millis, traffic.timeout());
         call.onDedicatedThread = call.turn.needsDedicatedThread(0);
         running.add(call);
+        if (call.retry) {
+            share.retryBegan();
+        } else {
+            share.firstAttemptBegan();
+        }
         promises.began(call, now);
     }
 
@@ -227,7 +246,13 @@ final class ModelNode {
             call.turn.stuck();
             return;
         }
-        call.turn.called((now - call.since) * MILLI, false);
+        long nanos = (now - call.since) * MILLI;
+        call.turn.called(nanos, false);
+        if (call.retry) {
+            share.retryEnded(nanos, call.reply.succeeds());
+        } else {
+            share.firstAttemptEnded(nanos);
+        }
         if (call.reply.succeeds()) {
             call.turn.succeeded();
             finish(call.event);

@@ -8,14 +8,17 @@ import static org.eeoutbox.relay.delivery.isolation.Traffic.NEVER;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.LongStream;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Arrival;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,12 +41,48 @@ class ProgressTest {
 
     @Test
     void seededHoursKeepThePromises() {
-        long first = Long.getLong("progress.first", 0);
-        for (long seed = first; seed < first + Long.getLong("progress.seeds", 300); seed++) {
+        for (long seed : seeds()) {
             assertThatCode(new ModelNode(Traffic.of(seed))::run)
                     .as("seed %d", seed)
                     .doesNotThrowAnyException();
         }
+    }
+
+    @Test
+    @Tag("smoke")
+    void noDueRetryStarvesUnderFullLoad() {
+        for (long seed : seeds()) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int threads = 1 << random.nextInt(3);
+            int poison = random.nextInt(1, 60);
+            Reply failure = List.of(Reply.FAILS_AT_ONCE, Reply.FAILS, Reply.FAILS_AFTER_WORK)
+                    .get(random.nextInt(3));
+            Reply success = Reply.SUCCEEDS_AFTER_WORK;
+            int healthy = 600;
+            List<Arrival> backlog = new ArrayList<>();
+            for (int i = 0; i < healthy + poison; i++) {
+                backlog.add(new Arrival(0, i % 4 == 3 && i < 4 * poison ? failure : success, false, i, true));
+            }
+
+            ModelNode node = new ModelNode(
+                            new Traffic(threads, random.nextBoolean(), false, 6, 60_000, backlog, List.of()))
+                    .run();
+
+            // Each retry ahead takes five times its own duration, and lets the calls finish that have begun by then.
+            long turn = 5 * failure.millis / threads + success.millis;
+            assertThat(node.longestOverdue).as("seed %d", seed).isLessThanOrEqualTo((poison + 1) * turn);
+            long firstCalls = (healthy * success.millis + 2 * poison * failure.millis) / threads;
+            assertThat(node.waits)
+                    .as("seed %d", seed)
+                    .hasSize(healthy)
+                    .allMatch(wait -> wait <= firstCalls * 5 / 4 + turn);
+        }
+    }
+
+    private static long[] seeds() {
+        long first = Long.getLong("progress.first", 0);
+        return LongStream.range(first, first + Long.getLong("progress.seeds", 300))
+                .toArray();
     }
 
     @Test

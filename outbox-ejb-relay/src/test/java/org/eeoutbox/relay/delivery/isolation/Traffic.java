@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.isolation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -23,6 +24,8 @@ record Traffic(
     static final long SLOW_AFTER = 5_000;
     static final int SPARE_THREADS = 8;
 
+    private static final List<Reply> OF_AN_HOUR = List.copyOf(EnumSet.range(Reply.SUCCEEDS, Reply.STICKS));
+
     /** What a call does. */
     enum Reply {
         SUCCEEDS(10),
@@ -32,7 +35,11 @@ record Traffic(
         TIMES_OUT(30_000),
         HANGS(NEVER),
         /** The call hangs, and ignores the interrupt. */
-        STICKS(NEVER);
+        STICKS(NEVER),
+        // Only under full load.
+        SUCCEEDS_AFTER_WORK(100),
+        FAILS_AT_ONCE(1),
+        FAILS_AFTER_WORK(80);
 
         final long millis;
 
@@ -41,7 +48,7 @@ record Traffic(
         }
 
         boolean succeeds() {
-            return this == SUCCEEDS || this == SUCCEEDS_SLOWLY;
+            return this == SUCCEEDS || this == SUCCEEDS_SLOWLY || this == SUCCEEDS_AFTER_WORK;
         }
     }
 
@@ -68,7 +75,7 @@ record Traffic(
                 new ArrayList<>(),
                 new ArrayList<>());
         for (long at = 0; at < 3_600_000; at += random.nextInt(600_000)) {
-            Reply reply = Reply.values()[random.nextInt(Reply.values().length)];
+            Reply reply = OF_AN_HOUR.get(random.nextInt(OF_AN_HOUR.size()));
             if (random.nextInt(5) == 0) {
                 traffic.outages.add(
                         new Outage(at, at + random.nextInt(reply.millis == NEVER ? 70_000 : 900_000), reply));
