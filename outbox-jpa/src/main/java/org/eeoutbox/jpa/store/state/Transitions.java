@@ -310,6 +310,7 @@ public final class Transitions {
         String insert = intoWaiting(diagnosisColumns()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error"
                 + diagnosisColumns();
         move(QUARANTINE, id, Fragment.of(insert, reason), "");
+        OperatorRetry.putFirst(sql, shard, id);
     }
 
     /** Makes a waiting event due, also for transactions that began earlier; {@code false} if it was due already. */
@@ -321,8 +322,9 @@ public final class Transitions {
 
     /** Resets a waiting event's attempts and makes it due, as {@link #requeue} does for a quarantined event. */
     public void restartAttempts(UUID id) throws SQLException {
-        sql.update("UPDATE outbox_waiting SET attempts = 0 WHERE id = ?", id);
+        OperatorRetry.resetAttempts(sql, id);
         makeDue(id);
+        OperatorRetry.putFirst(sql, shard, id);
     }
 
     /** Deletes a quarantined or waiting event. */
