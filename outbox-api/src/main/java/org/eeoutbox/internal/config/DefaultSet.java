@@ -197,6 +197,34 @@ public final class DefaultSet {
     }
 
     /**
+     * With sets 1 to 4, a test may rely on the kit ignoring its superclass's database, a profile's file without a base file,
+     * a misspelt key, a nested test's resources, or an entity's schema.
+     *
+     * @return whether the test kit applies each of these, or else fails
+     */
+    public boolean appliesAllDeclarationsOfTests() {
+        return number >= 5;
+    }
+
+    /**
+     * With sets 1 to 4, every update of a contract file accepts incompatible changes.
+     *
+     * @return whether those need {@code -DupdateOutboxContract=incompatible}
+     */
+    public boolean updatesContractsCompatibly() {
+        return number >= 5;
+    }
+
+    /**
+     * With sets 1 to 4, a build stays green although no engine runs its JUnit 4 or TestNG tests.
+     *
+     * @return whether the test kit fails that build
+     */
+    public boolean requiresTestEngines() {
+        return number >= 5;
+    }
+
+    /**
      * Sets 1 to 4 skip an event that another release of the application has published to a broker, if its type is unknown here.
      *
      * @return whether such an event is kept for the release that knows it

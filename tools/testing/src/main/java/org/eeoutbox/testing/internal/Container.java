@@ -2,10 +2,13 @@ package org.eeoutbox.testing.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.smallrye.config.inject.ConfigExtension;
+import jakarta.annotation.Resource;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PersistenceUnit;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -22,10 +25,13 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.relay.channel.ChannelExtension;
+import org.jboss.weld.bean.builtin.BeanManagerProxy;
 import org.jboss.weld.config.ConfigurationKey;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.environment.se.WeldContainer;
+import org.jboss.weld.injection.producer.NonProducibleInjectionTarget;
+import org.jboss.weld.manager.api.WeldManager;
 import org.jspecify.annotations.Nullable;
 
 /** One running application with a database of its own. A JVM runs one at a time; the thread that starts it closes it. */
@@ -36,6 +42,7 @@ public final class Container implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private @Nullable WeldContainer weld;
     private @Nullable Database database;
+    private boolean appliesAllDeclarations;
 
     /** Deploys the application. The caller closes the container, even if this fails. */
     public void start(Deployment deployment, Map<String, String> overrides) throws IOException, SQLException {
@@ -53,6 +60,11 @@ public final class Container implements AutoCloseable {
         TablePlan tables = TablePlan.of(server, deployment);
         Config config = settings.adaptedTo(tables);
         DefaultSet defaults = DefaultSet.of(config);
+        appliesAllDeclarations = defaults.appliesAllDeclarationsOfTests();
+        if (appliesAllDeclarations) {
+            settings.refuseMisspeltKeys();
+        }
+        SetupLog.database(server);
         MigrationTargets.check(deployment, testBeans, tables.onServer() || defaults.confinesMigrationsInTests());
         register(config, loader);
         database = server == null ? openH2(config) : openScratchDatabase(server, defaults);
@@ -65,7 +77,7 @@ public final class Container implements AutoCloseable {
 
         SessionBeans sessionBeans = new SessionBeans(deployment, testBeans, defaults);
         StartupCode startup = new StartupCode(tables, tables.migrated() && !settings.declaresSchemaMode("create"));
-        weld = withDefaults(builder(deployment), defaults)
+        weld = withDefaults(builder(deployment, testBeans), defaults)
                 .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
                 .addExtensions(startup, testBeans, sessionBeans, restContexts(deployment, config))
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
@@ -149,7 +161,7 @@ public final class Container implements AutoCloseable {
         opened.push(() -> resolver.releaseConfig(config));
     }
 
-    private Weld builder(Deployment deployment) {
+    private Weld builder(Deployment deployment, TestBeans testBeans) {
         String id = "outbox-test-" + UUID.randomUUID();
         // Weld leaves a container running if an observer of its start throws.
         opened.push(() -> Optional.ofNullable(WeldContainer.instance(id)).ifPresent(WeldContainer::close));
@@ -164,11 +176,15 @@ public final class Container implements AutoCloseable {
         ServiceLoader.load(Extension.class).stream()
                 .filter(extension ->
                         !UNUSED_EXTENSIONS.matcher(extension.type().getName()).matches())
-                .forEach(extension -> builder.addExtension(
-                        extension.type() == ChannelExtension.class
-                                ? ChannelExtension.withoutConnectors()
-                                : extension.get()));
+                .forEach(extension -> builder.addExtension(adapted(extension, testBeans)));
         return builder;
+    }
+
+    private static Extension adapted(ServiceLoader.Provider<Extension> extension, TestBeans testBeans) {
+        if (extension.type() == ChannelExtension.class) {
+            return ChannelExtension.withoutConnectors();
+        }
+        return extension.type() == ConfigExtension.class ? new ConfigInjection(testBeans) : extension.get();
     }
 
     public DataSource dataSource() {
@@ -185,12 +201,30 @@ public final class Container implements AutoCloseable {
     }
 
     private <T> void inject(Class<T> type, Object target) {
-        BeanManager beans = requireNonNull(weld).getBeanManager();
+        WeldManager beans = BeanManagerProxy.unwrap(requireNonNull(weld).getBeanManager());
         var context = beans.<T>createCreationalContext(null);
         opened.push(context::release);
         var factory = beans.getInjectionTargetFactory(beans.createAnnotatedType(type));
         SessionBeans.injectReferences(factory.configure());
-        factory.createInjectionTarget(null).inject(type.cast(target), context);
+        var injection = factory.createInjectionTarget(null);
+        // Unless it is asked to, Weld injects no resources into a class that it could not create, such as an inner one.
+        if (injection instanceof NonProducibleInjectionTarget && hasResources(type)) {
+            if (appliesAllDeclarations) {
+                injection = beans.createInjectionTargetBuilder(injection.getAnnotatedType())
+                        .setResourceInjectionEnabled(true)
+                        .build();
+            } else {
+                SetupLog.ignored("@PersistenceContext, @PersistenceUnit and @Resource in " + type.getName());
+            }
+        }
+        injection.inject(type.cast(target), context);
+    }
+
+    private static boolean hasResources(Class<?> type) {
+        return Annotations.within(type).stream()
+                .anyMatch(each -> each instanceof PersistenceContext
+                        || each instanceof PersistenceUnit
+                        || each instanceof Resource);
     }
 
     @Override

@@ -11,7 +11,13 @@ import javax.sql.CommonDataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
 
-/** Finds a bean whose migrations bypass the kit's data source, and so would change a database that the kit did not create. */
+/**
+ * Finds a bean whose migrations bypass the kit's data source, and so would change a database that the kit did not create.
+ *
+ * <p>Such a bean gives the tool a URL or only settings, or opens a connection in the class that uses the tool. If it uses
+ * neither {@code @Resource} nor JNDI, its helper classes count too. A {@code main} method is exempt, and so is a class that
+ * asks a connection for its URL, in order to migrate as another user.
+ */
 final class MigrationTargets {
     private static final Pattern TAKES_URL =
             Pattern.compile("^org/flywaydb/core/.*\\.(dataSource|setDataSource|setUrl)\\(Ljava/lang/String;"

@@ -1,20 +1,28 @@
 package org.eeoutbox.testing.internal;
 
 import java.lang.System.Logger.Level;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.EventClasses;
 import org.junit.platform.commons.JUnitException;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 
 /**
- * Warns of tests that no engine runs. Since the kit brings Jupiter, Surefire 3.5 and earlier switch to the JUnit Platform, and
+ * Reports tests that no engine runs. Since the kit brings Jupiter, Surefire 3.5 and earlier switch to the JUnit Platform, and
  * silently skip the tests of other frameworks. The kit cannot bring the vintage engine: that fails the whole build beside
  * JUnit 6, and beside a junit:junit older than 4.12.
  */
@@ -51,15 +59,23 @@ public final class MissingEngines implements LauncherDiscoveryListener {
     }
 
     private static void report(Framework framework, String test) {
+        String problem = "The " + framework.name() + " tests, such as " + test
+                + ", do not run: outbox-testing brings the JUnit Platform, which has no engine for them. Add "
+                + framework.dependency() + " as a test dependency.";
+        if (failsTheBuild()) {
+            throw new JUnitException(problem + " If another task runs them, exclude them from this one.");
+        }
         if (REPORTED.add(framework.name())) {
-            Log.named("org.eeoutbox.testing")
-                    .log(
-                            Level.WARNING,
-                            "OUTBOX-603 The {0} tests, such as {1}, do not run: outbox-testing brings the JUnit Platform,"
-                                    + " which has no engine for them. Add {2} as a test dependency.",
-                            framework.name(),
-                            test,
-                            framework.dependency());
+            Log.named("org.eeoutbox.testing").log(Level.WARNING, "OUTBOX-603 " + problem);
+        }
+    }
+
+    private static boolean failsTheBuild() {
+        try {
+            return DefaultSet.of(new TestConfiguration(Map.of()).declared()).requiresTestEngines();
+        } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
+            // An unreadable configuration must fail only the tests that deploy the application.
+            return false;
         }
     }
 
@@ -71,13 +87,23 @@ public final class MissingEngines implements LauncherDiscoveryListener {
     private static boolean isTestOf(Framework framework, ClassSelector selector) {
         try {
             Class<?> test = selector.getJavaClass();
-            return Stream.concat(
-                            EventClasses.hierarchy(test).stream().map(Class::getName),
-                            Stream.<AnnotatedElement>concat(Stream.of(test), Stream.of(test.getMethods()))
-                                    .flatMap(element -> Stream.of(element.getAnnotations()))
-                                    .map(annotation ->
-                                            annotation.annotationType().getName()))
-                    .anyMatch(framework.markers()::contains);
+            if (Modifier.isAbstract(test.getModifiers())) {
+                return false;
+            }
+            List<AnnotatedElement> elements = new ArrayList<>(List.of(test.getMethods()));
+            List<String> names = new ArrayList<>();
+            // A class that has moved to Jupiter may have kept its runner or its superclass.
+            if (AnnotationSupport.findAnnotatedMethods(test, Testable.class, HierarchyTraversalMode.TOP_DOWN)
+                    .isEmpty()) {
+                elements.add(test);
+                EventClasses.hierarchy(test).forEach(type -> names.add(type.getName()));
+            }
+            for (AnnotatedElement element : elements) {
+                for (Annotation annotation : element.getAnnotations()) {
+                    names.add(annotation.annotationType().getName());
+                }
+            }
+            return names.stream().anyMatch(framework.markers()::contains);
         } catch (JUnitException | LinkageError e) {
             // A class that cannot be loaded is for the engines to report.
             return false;

@@ -51,7 +51,9 @@ final class PersistenceUnits implements JpaInjectionServices, AutoCloseable {
             properties.put("jakarta.persistence.bean.manager", beans);
             PersistenceUnitInfo info = unit.info(database.source(), settings.properties(), application);
             if (tables.schemasAreDatabases()) {
-                OtherDatabases.refuseIn(info);
+                new MappedSchemas(info).refuseAny();
+            } else if (settings.needsSchemas()) {
+                new MappedSchemas(info).createIn(database);
             }
             if (tables.onServer() && settings.hasDefaultSchema()) {
                 MigrationTools.warnOfDerivedTables(unit.name());

@@ -80,7 +80,7 @@ final class ScratchDatabase implements AutoCloseable {
         try (Connection connection = server.connect()) {
             Sql sql = Sql.verbatim(connection);
             if (server.isPostgres()) {
-                sql.execute("DROP DATABASE " + name + " WITH (FORCE)");
+                dropOnPostgres(sql);
             } else {
                 // By default, a transaction that the test has left open could block this for a year.
                 sql.execute("SET SESSION lock_wait_timeout = 30");
@@ -89,6 +89,20 @@ final class ScratchDatabase implements AutoCloseable {
         } catch (SQLException | OutboxConfigurationException e) {
             throw new SQLException(
                     "The test kit cannot drop its database " + name + " on " + server + ". Drop it yourself.", e);
+        }
+    }
+
+    private void dropOnPostgres(Sql sql) throws SQLException {
+        try {
+            sql.execute("DROP DATABASE " + name + " WITH (FORCE)");
+        } catch (SQLException e) {
+            if (!POSTGRES_DENIED.equals(e.getSQLState())) {
+                throw e;
+            }
+            // An ordinary user may not force autovacuum out, but a plain DROP ends it.
+            sql.strings("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + name
+                    + "' AND pg_has_role(usesysid, 'USAGE')");
+            sql.execute("DROP DATABASE " + name);
         }
     }
 }

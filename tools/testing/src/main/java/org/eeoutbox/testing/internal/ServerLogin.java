@@ -42,7 +42,8 @@ public final class ServerLogin {
         if (!parts.matches()) {
             throw new OutboxConfigurationException("The test kit cannot use the URL in " + origin
                     + ". Write it as jdbc:postgresql://host:port/database, or with mysql or mariadb, and put any"
-                    + " parameters after a '?'. For H2, give no URL.");
+                    + " parameters after a '?'. For H2, give no URL. For Testcontainers, start the container in a"
+                    + " TestDatabase, and name that class in @OutboxTest(database = ...).");
         }
         this.url = parts.group();
         this.server = parts.group("server");

@@ -6,14 +6,17 @@ import jakarta.decorator.Decorator;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AnnotatedMember;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanAttributes;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import java.io.Closeable;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Member;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +41,7 @@ public class TestBeans implements Extension {
 
     private final List<Replacement> replacements = new ArrayList<>();
     private final Set<Class<?>> removed = new HashSet<>();
+    private final Set<Member> removedProducers = new HashSet<>();
 
     /** Of two producers with the same type and qualifiers, that of the subclass or nested test applies. */
     public TestBeans(List<TestProducer> producers, Deployment deployment) {
@@ -88,6 +92,11 @@ public class TestBeans implements Extension {
         return removed.contains(bean);
     }
 
+    boolean hasRemovedOwnerOf(InjectionPoint point) {
+        return removedProducers.contains(point.getMember())
+                || (point.getBean() != null && hasRemoved(point.getBean().getBeanClass()));
+    }
+
     <T> void removeReplaced(@Observes ProcessBeanAttributes<T> event, BeanManager beans) {
         BeanAttributes<T> bean = event.getBeanAttributes();
         Set<Type> covered = new HashSet<>();
@@ -110,6 +119,8 @@ public class TestBeans implements Extension {
         event.veto();
         if (event.getAnnotated() instanceof AnnotatedType<?> type) {
             removed.add(type.getJavaClass());
+        } else if (event.getAnnotated() instanceof AnnotatedMember<?> producer) {
+            removedProducers.add(producer.getJavaMember());
         }
     }
 

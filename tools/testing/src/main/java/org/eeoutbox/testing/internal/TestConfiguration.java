@@ -4,11 +4,17 @@ import io.smallrye.config.PropertiesConfigSource;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.RelayMode;
 
 /** Combines the application's configuration with the kit's settings, and with the test's overrides above both. */
@@ -32,18 +38,39 @@ public final class TestConfiguration {
     private static final int ABOVE_SYSTEM_PROPERTIES = 1000;
 
     private final Map<String, String> values = new HashMap<>(SETTINGS);
+    private final List<ConfigSource> profileFiles;
     private final Config declared;
 
     /** Reads the sources of the thread's class loader. */
     public TestConfiguration(Map<String, String> overrides) {
         values.putAll(SmallRyeMetrics.settings());
         values.putAll(overrides);
-        declared = read(values);
+        Config standard = read(values, List.of());
+        profileFiles = ProfileFiles.missingFrom(standard);
+        declared = profileFiles.isEmpty() ? standard : read(values, profileFiles);
     }
 
     /** The configuration before it is adapted to the test's database. */
     public Config declared() {
         return declared;
+    }
+
+    /** Refuses an unknown key that is meant for the kit, since the test would otherwise run on H2. */
+    void refuseMisspeltKeys() {
+        for (String name : new ConfigKeys(declared).names()) {
+            if (isMeantForTheKit(ConfigKey.of(name))) {
+                for (String problem : KnownKeys.strangers(declared)) {
+                    if (problem.contains("'" + name + "' ")) {
+                        throw new OutboxConfigurationException(problem);
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isMeantForTheKit(ConfigKey key) {
+        return key.afterTypoOf("outbox.testing.").isPresent()
+                || key.afterTypoOf("outbox.test.database.").isPresent();
     }
 
     boolean declaresSchemaMode(String mode) {
@@ -65,7 +92,7 @@ public final class TestConfiguration {
             adapted.keySet().removeIf(key -> key.endsWith(Setting.TABLE_SCHEMA.key()));
             adapted.put(Setting.TABLE_SCHEMA.key(), "");
         }
-        return read(adapted);
+        return read(adapted, profileFiles);
     }
 
     private static String randomKey() {
@@ -74,13 +101,14 @@ public final class TestConfiguration {
         return Base64.getEncoder().encodeToString(key);
     }
 
-    private static Config read(Map<String, String> values) {
+    private static Config read(Map<String, String> values, List<ConfigSource> files) {
         return ConfigProviderResolver.instance()
                 .getBuilder()
                 .forClassLoader(Thread.currentThread().getContextClassLoader())
                 .addDefaultSources()
                 .addDiscoveredSources()
                 .addDiscoveredConverters()
+                .withSources(files.toArray(ConfigSource[]::new))
                 .withSources(new PropertiesConfigSource(values, "@OutboxTest", ABOVE_SYSTEM_PROPERTIES))
                 .build();
     }

@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.DefaultSet;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts a persistence unit that was written for a server and its database to Narayana and the test's database. */
 final class UnitSettings {
     private static final String ECLIPSELINK = "org.eclipse.persistence.jpa.PersistenceProvider";
     private static final String PROVIDER = "jakarta.persistence.provider";
-    private static final String ACTION = "jakarta.persistence.schema-generation.database.action";
+    private static final String GENERATION = "jakarta.persistence.schema-generation.";
+    private static final String ACTION = GENERATION + "database.action";
+    private static final String CREATE_SCHEMAS = "jakarta.persistence.create-database-schemas";
     private static final String OF_HIBERNATE = "hibernate.hbm2ddl.auto";
     private static final String OF_ECLIPSELINK = "eclipselink.ddl-generation";
     private static final Set<String> GENERATORS = Set.of(ACTION, OF_HIBERNATE, OF_ECLIPSELINK);
@@ -33,6 +36,7 @@ final class UnitSettings {
     private final Properties properties;
     private final PersistenceProvider provider;
     private final boolean defaultSchema;
+    private final boolean needsSchemas;
 
     UnitSettings(UnitDescriptor unit, Config config, TablePlan tables) {
         properties = unit.properties();
@@ -69,13 +73,31 @@ final class UnitSettings {
             properties.remove("hibernate.default_catalog");
         }
         provider = find(properties.getProperty(PROVIDER));
+        boolean eclipseLink = provider.getClass().getName().equals(ECLIPSELINK);
         // The server's provider need not be the test's, and neither reads the other's setting.
-        properties.remove(provider.getClass().getName().equals(ECLIPSELINK) ? OF_HIBERNATE : OF_ECLIPSELINK);
+        properties.remove(eclipseLink ? OF_HIBERNATE : OF_ECLIPSELINK);
         defaultSchema = !tables.migrated() && GENERATORS.stream().noneMatch(properties::containsKey);
         if (defaultSchema) {
             properties.setProperty(ACTION, "create");
-            properties.setProperty("jakarta.persistence.create-database-schemas", "true");
+            properties.setProperty(CREATE_SCHEMAS, "true");
         }
+        boolean createsSchemas = !tables.migrated()
+                && !tables.schemasAreDatabases()
+                && derivesTables()
+                && DefaultSet.of(config).appliesAllDeclarationsOfTests();
+        if (createsSchemas) {
+            properties.putIfAbsent(CREATE_SCHEMAS, "true");
+        }
+        needsSchemas = createsSchemas && eclipseLink && !properties.containsKey(GENERATION + "create-database-schemas");
+    }
+
+    private boolean derivesTables() {
+        return !properties.containsKey(GENERATION + "create-script-source") && !"none".equals(properties.get(ACTION));
+    }
+
+    /** Whether the kit has to create the entities' schemas, since EclipseLink ignores the standard setting for that. */
+    boolean needsSchemas() {
+        return needsSchemas;
     }
 
     Properties properties() {

@@ -23,8 +23,9 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
 
     void run() {
         String value = System.getProperty(UPDATE, "false").strip();
-        if (!value.matches("(?i)|true|false")) {
-            throw new IllegalArgumentException("-D" + UPDATE + " is '" + value + "'. Write true or false.");
+        if (!value.matches("(?i)|true|false|incompatible")) {
+            throw new IllegalArgumentException(
+                    "-D" + UPDATE + " is '" + value + "'. Write true, false or incompatible.");
         }
         // No update can accept these, since new events would fail too.
         Set<String> unreadable = application.unreadableClasses();
@@ -34,7 +35,8 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
         if (value.equalsIgnoreCase("false")) {
             compare();
         } else {
-            rewrite();
+            rewrite(value.equalsIgnoreCase("incompatible")
+                    || !application.defaults().updatesContractsCompatibly());
         }
         Set<String> unset = UnsetFields.of(samples);
         if (!unset.isEmpty()) {
@@ -51,15 +53,7 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
                     + SWITCH + ", and commit the file.");
         }
         ContractChanges changes = changesSince(recorded());
-        if (!changes.problems().isEmpty()) {
-            throw new AssertionError("The application breaks its contract, " + path + ":\n"
-                    + changes.problems().stream()
-                            .map(problem -> "- " + problem + "\n")
-                            .collect(Collectors.joining())
-                    + "If no stored or in-flight event is affected, "
-                    + (changes.encryptionLosses().isEmpty() ? "" : "and no secret is exposed, ") + SWITCH
-                    + " to accept the change.");
-        }
+        requireCompatible(changes);
         if (changes.hasAdditions()) {
             LOG.log(
                     Level.WARNING,
@@ -70,8 +64,24 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
         }
     }
 
-    private void rewrite() {
+    private void requireCompatible(ContractChanges changes) {
+        if (!changes.problems().isEmpty()) {
+            throw new AssertionError("The application breaks its contract, " + path + ":\n"
+                    + changes.problems().stream()
+                            .map(problem -> "- " + problem + "\n")
+                            .collect(Collectors.joining())
+                    + "If no stored or in-flight event is affected, "
+                    + (changes.encryptionLosses().isEmpty() ? "" : "and no secret is exposed, ") + SWITCH
+                    + (application.defaults().updatesContractsCompatibly() ? "=incompatible" : "")
+                    + " to accept the change.");
+        }
+    }
+
+    private void rewrite(boolean acceptsBreaks) {
         ContractChanges changes = changesSince(Files.exists(path) ? recorded() : NONE);
+        if (!acceptsBreaks) {
+            requireCompatible(changes);
+        }
         new ContractFile(path).write(changes.updated());
         changes.problems()
                 .forEach(problem -> LOG.log(Level.WARNING, "OUTBOX-357 Accepted an incompatible change: {0}", problem));

@@ -66,7 +66,8 @@ public @interface OutboxTest {
 
     /**
      * Runs the tests on a database server that their own code starts. By default they use the server in {@code
-     * outbox.testing.database.url}, or else H2.
+     * outbox.testing.database.url}, or else H2. From {@code outbox.defaults=5} on, a class that names no database
+     * inherits that of its supertypes, even if it has an annotation of its own.
      *
      * @return the class that starts the server
      */

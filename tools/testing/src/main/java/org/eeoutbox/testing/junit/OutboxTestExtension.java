@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.eeoutbox.internal.config.DefaultSet;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -48,16 +46,14 @@ final class OutboxTestExtension
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, SQLException {
-        Map<String, String> config = new HashMap<>();
-        for (OutboxTest test : annotations(context)) {
-            config.putAll(parse(test.config()));
-        }
-        List<TestProducer> producers = producers(context, config);
+        TestSettings settings = TestSettings.of(testClasses(context));
+        List<TestProducer> producers = producers(context, settings.config());
         if (producers.isEmpty()) {
-            start(context, config, producers);
+            start(context, settings, producers);
         } else {
             // Mockito's extension may come after this one, and startup code may need its mocks.
-            context.getStore(NAMESPACE).put(PendingStart.class, (PendingStart) () -> start(context, config, producers));
+            context.getStore(NAMESPACE)
+                    .put(PendingStart.class, (PendingStart) () -> start(context, settings, producers));
         }
     }
 
@@ -88,6 +84,12 @@ final class OutboxTestExtension
         }
     }
 
+    private static List<Class<?>> testClasses(ExtensionContext context) {
+        return context.getRequiredTestInstances().getAllInstances().stream()
+                .<Class<?>>map(Object::getClass)
+                .toList();
+    }
+
     /** The annotations of the enclosing tests come first. */
     private static List<OutboxTest> annotations(ExtensionContext context) {
         return context.getRequiredTestInstances().getAllInstances().stream()
@@ -115,46 +117,31 @@ final class OutboxTestExtension
         return List.of();
     }
 
-    private static void start(ExtensionContext context, Map<String, String> config, List<TestProducer> producers)
+    private static void start(ExtensionContext context, TestSettings settings, List<TestProducer> producers)
             throws IOException, SQLException {
         List<Object> instances = context.getRequiredTestInstances().getAllInstances();
         Deployment deployment = Deployment.of(context.getRequiredTestClass());
         List<Class<?>> excluded = new ArrayList<>();
-        Class<? extends TestDatabase> database = null;
         for (OutboxTest test : annotations(context)) {
             deployment = deployment.change(List.of(test.beans()), List.of(test.exclude()));
             excluded.addAll(List.of(test.exclude()));
-            if (test.database() != TestDatabase.class) {
-                database = test.database();
-            }
         }
+        Class<? extends TestDatabase> database = settings.database();
         ServerLogin server = database == null ? null : StartedDatabase.loginOf(database, context);
         TestBeans testBeans = new TestBeans(producers, deployment);
         excluded.addAll(testBeans.replacedClasses());
-        List<Class<?>> tests =
-                instances.stream().<Class<?>>map(Object::getClass).toList();
-
         Container container = new Container();
         context.getStore(NAMESPACE).put(Container.class, (CloseableResource) container::close);
         deployment = deployment.change(List.of(Holder.class), List.of());
-        container.start(InjectedComponents.addTo(deployment, tests, excluded), config, testBeans, server);
+        container.start(
+                InjectedComponents.addTo(deployment, testClasses(context), excluded),
+                settings.config(),
+                testBeans,
+                server);
         TestOutbox outbox = new TestOutbox(container);
         container.beans().select(Holder.class).get().outbox = outbox;
         context.getStore(NAMESPACE).put(TestOutbox.class, outbox);
         instances.forEach(container::inject);
-    }
-
-    static Map<String, String> parse(String... entries) {
-        Map<String, String> config = new HashMap<>();
-        for (String entry : entries) {
-            String[] parts = entry.split("=", 2);
-            if (parts.length < 2 || parts[0].isBlank()) {
-                throw new ExtensionConfigurationException(
-                        "@OutboxTest has the config entry '" + entry + "'. Write it as key=value.");
-            }
-            config.put(parts[0].strip(), parts[1].strip());
-        }
-        return config;
     }
 
     @Override

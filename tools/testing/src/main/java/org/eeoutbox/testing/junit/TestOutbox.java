@@ -344,7 +344,8 @@ public final class TestOutbox {
      * outbox.assertContract(Path.of("outbox-contract.json"), new OrderPlaced(new UUID(0, 1), new BigDecimal("19.99")));
      * }</pre>
      *
-     * <p>With the system property {@code updateOutboxContract}, it writes the file instead, and so accepts every change.
+     * <p>With the system property {@code updateOutboxContract}, it also records additions in the file. The value {@code
+     * incompatible} accepts every change, as any update does before {@code outbox.defaults=5}.
      *
      * @param file the contract; Maven and Gradle resolve a relative path against the module's folder
      * @param samples at least one event of each class that the application publishes or consumes as JSON, with a value in

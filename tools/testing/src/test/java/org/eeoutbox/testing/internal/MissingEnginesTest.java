@@ -1,15 +1,19 @@
 package org.eeoutbox.testing.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.util.List;
 import junit.framework.TestCase;
 import org.eeoutbox.testing.junit.KitLog;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
 
 /** This module has JUnit 4 and no vintage engine, like a project that has just added the kit. */
 class MissingEnginesTest {
@@ -23,6 +27,12 @@ class MissingEnginesTest {
 
     public static class Extending extends TestCase {
         public void testNothing() {}
+    }
+
+    @RunWith(Suite.class)
+    static class Migrated {
+        @Test
+        void runsOnJupiter() {}
     }
 
     /** As Surefire does, with a request for each class. */
@@ -46,6 +56,33 @@ class MissingEnginesTest {
                 .asString()
                 .contains(Annotated.class.getName(), "junit-vintage-engine");
         assertThat(warningsFor(Extending.class)).hasSize(1);
+    }
+
+    @Test
+    void set5FailsTheBuild() {
+        System.setProperty("outbox.defaults", "5");
+
+        assertThatThrownBy(() -> warningsFor(Annotated.class))
+                .hasMessageContainingAll(Annotated.class.getName(), "junit-vintage-engine");
+    }
+
+    @Test
+    void set5AcceptsClassesOfWhichNoTestIsSkipped() {
+        System.setProperty("outbox.defaults", "5");
+
+        assertThat(warningsFor(Base.class, Migrated.class)).isEmpty();
+    }
+
+    @Test
+    void anInvalidSetDoesNotFailOtherTests() {
+        System.setProperty("outbox.defaults", "@filtered@");
+
+        assertThat(warningsFor(Annotated.class)).hasSize(1);
+    }
+
+    @AfterEach
+    void clearTheSet() {
+        System.clearProperty("outbox.defaults");
     }
 
     @Test

@@ -160,6 +160,6 @@ class TestOutboxTest {
                 .hasMessageContaining("on-failure' to 'park' for one of [orders, payments]");
         assertThatThrownBy(outbox::redeliver).hasMessageContaining("Call relay() or receive() first");
         assertThatThrownBy(() -> outbox.inTransaction(outbox::relay)).hasMessageContaining("inside a transaction");
-        assertThatThrownBy(() -> OutboxTestExtension.parse("outbox.shards")).hasMessageContaining("key=value");
+        assertThatThrownBy(() -> TestSettings.parse("outbox.shards")).hasMessageContaining("key=value");
     }
 }

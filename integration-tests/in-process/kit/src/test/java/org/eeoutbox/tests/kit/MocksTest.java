@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
@@ -190,6 +191,53 @@ class MocksTest {
         @Test
         void theRealBeanStays() {
             assertThat(till.prices.of("tea")).isEqualTo(3);
+        }
+    }
+
+    @Nested
+    @OutboxTest(
+            beans = {Shop.class, PartnerPrices.class, PartnerCatalogue.class, Till.class},
+            config = "outbox.defaults=5")
+    class WithSettingsOfProduction {
+        @Produces
+        Prices prices = new FixedPrices();
+
+        @Produces
+        Catalogue catalogue = () -> "Winter";
+
+        @Inject
+        Till till;
+
+        @Test
+        void aReplacedBeanOrProducerNeedsNone() {
+            assertThat(till.prices.of("tea")).isEqualTo(5);
+        }
+    }
+
+    @Dependent
+    public static class PartnerPrices implements Prices {
+        @Inject
+        @ConfigProperty(name = "partner.price")
+        int price;
+
+        private final int fee;
+
+        @Inject
+        PartnerPrices(@ConfigProperty(name = "partner.fee") int fee) {
+            this.fee = fee;
+        }
+
+        @Override
+        public int of(String item) {
+            return price + fee;
+        }
+    }
+
+    @Dependent
+    public static class PartnerCatalogue {
+        @Produces
+        Catalogue catalogue(@ConfigProperty(name = "partner.title") String title) {
+            return () -> title;
         }
     }
 

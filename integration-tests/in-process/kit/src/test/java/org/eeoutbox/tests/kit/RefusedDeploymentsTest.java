@@ -84,6 +84,11 @@ class RefusedDeploymentsTest {
         assertThatCode(() -> deploy(3, Mailer.class)).doesNotThrowAnyException();
     }
 
+    @Test
+    void aBeanThatIsNotReplacedNeedsItsSettings() {
+        assertThatThrownBy(() -> deploy(5, MocksTest.PartnerCatalogue.class)).hasMessageContaining("partner.title");
+    }
+
     private static boolean hasTables(Connection connection) throws SQLException {
         try (var tables = connection.getMetaData().getTables(null, "PUBLIC", "%", null)) {
             return tables.next();

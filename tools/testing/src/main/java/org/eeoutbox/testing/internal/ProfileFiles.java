@@ -1,0 +1,66 @@
+package org.eeoutbox.testing.internal;
+
+import io.smallrye.config.PropertiesConfigSource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eeoutbox.internal.config.DefaultSet;
+
+/**
+ * Finds files such as {@code microprofile-config-test.properties} that SmallRye has missed. It reads a profile's file only
+ * beside a {@code microprofile-config.properties}, which the tests' resources usually lack.
+ */
+final class ProfileFiles {
+    private static final String NAME = "META-INF/microprofile-config";
+
+    private ProfileFiles() {}
+
+    /** The sources override the files that {@code config} has. Older sets of defaults get only a warning. */
+    static List<ConfigSource> missingFrom(Config config) {
+        int ordinal = ConfigSource.DEFAULT_ORDINAL;
+        for (ConfigSource source : config.getConfigSources()) {
+            if (String.valueOf(source.getName()).contains(NAME)) {
+                ordinal = Math.max(ordinal, source.getOrdinal());
+            }
+        }
+        List<ConfigSource> sources = new ArrayList<>();
+        try {
+            for (URL file : withoutBaseFile(config)) {
+                if (DefaultSet.of(config).appliesAllDeclarationsOfTests()) {
+                    sources.add(new PropertiesConfigSource(file, ++ordinal));
+                } else {
+                    SetupLog.ignored(file.toString());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return sources;
+    }
+
+    /** The file that takes precedence comes last. */
+    private static List<URL> withoutBaseFile(Config config) throws IOException {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        List<String> folders = loader.resources(NAME + ".properties")
+                .map(ProfileFiles::folderOf)
+                .toList();
+        List<URL> files = new ArrayList<>();
+        for (String profile :
+                config.getOptionalValues(Config.PROFILE, String.class).orElse(List.of())) {
+            List<URL> found = Collections.list(loader.getResources(NAME + "-" + profile + ".properties"));
+            Collections.reverse(found);
+            files.addAll(found);
+        }
+        files.removeIf(file -> folders.contains(folderOf(file)));
+        return files;
+    }
+
+    private static String folderOf(URL file) {
+        return file.toString().replaceFirst("[^/]+$", "");
+    }
+}

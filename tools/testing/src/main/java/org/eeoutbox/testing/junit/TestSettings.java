@@ -1,0 +1,80 @@
+package org.eeoutbox.testing.junit;
+
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.testing.internal.SetupLog;
+import org.eeoutbox.testing.internal.TestConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+
+/**
+ * The configuration and the database that the annotations of a test and of its enclosing tests select. A class's own
+ * annotation replaces those of its supertypes, apart from their database.
+ */
+record TestSettings(Map<String, String> config, @Nullable Class<? extends TestDatabase> database) {
+
+    /** The enclosing tests come first. */
+    static TestSettings of(List<Class<?>> tests) {
+        TestSettings own = of(tests, false);
+        TestSettings inherited = of(tests, true);
+        if (inherited.equals(own)
+                || DefaultSet.of(new TestConfiguration(own.config()).declared()).appliesAllDeclarationsOfTests()) {
+            return inherited;
+        }
+        SetupLog.ignored("the database that " + tests.get(tests.size() - 1).getName() + " inherits");
+        return own;
+    }
+
+    private static TestSettings of(List<Class<?>> tests, boolean inherits) {
+        Map<String, String> config = new HashMap<>();
+        Class<? extends TestDatabase> database = null;
+        for (Class<?> test : tests) {
+            OutboxTest own = findAnnotation(test, OutboxTest.class).orElse(null);
+            if (own == null) {
+                continue;
+            }
+            OutboxTest choice = inherits ? nearestWithDatabase(test).orElse(own) : own;
+            Map<String, String> login = parse(choice.config());
+            login.keySet().removeIf(key -> !key.contains("outbox.testing.database."));
+            config.putAll(login);
+            config.putAll(parse(own.config()));
+            if (choice.database() != TestDatabase.class) {
+                database = choice.database();
+            }
+        }
+        return new TestSettings(config, database);
+    }
+
+    private static Optional<OutboxTest> nearestWithDatabase(Class<?> test) {
+        return EventClasses.hierarchy(test).stream()
+                .flatMap(type -> findAnnotation(type, OutboxTest.class).stream())
+                .filter(TestSettings::namesDatabase)
+                .findFirst();
+    }
+
+    private static boolean namesDatabase(OutboxTest test) {
+        return test.database() != TestDatabase.class
+                || Stream.of(test.config()).anyMatch(entry -> entry.contains(Setting.TESTING_DATABASE_URL.key()));
+    }
+
+    static Map<String, String> parse(String... entries) {
+        Map<String, String> config = new HashMap<>();
+        for (String entry : entries) {
+            String[] parts = entry.split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank()) {
+                throw new ExtensionConfigurationException(
+                        "@OutboxTest has the config entry '" + entry + "'. Write it as key=value.");
+            }
+            config.put(parts[0].strip(), parts[1].strip());
+        }
+        return config;
+    }
+}
