@@ -55,7 +55,7 @@ public final class DefaultSet {
                             "OUTBOX-116 outbox.defaults is not set, so parking and timeouts are off by default: one"
                                     + " failing or hanging consumer can stop the others. Set outbox.defaults="
                                     + Setting.DEFAULTS.max() + "; an application in production first needs the steps"
-                                    + " under 'Newer defaults' in docs/upgrading.md. To keep the present behaviour,"
+                                    + " in compatibility/defaults.md. To keep the present behaviour,"
                                     + " set outbox.defaults=1.");
         }
     }

@@ -188,7 +188,7 @@ class ConfigurationPageTest {
     /** Returns each key's documented defaults, beginning with set 1. Sets 3 and 4 share a column. */
     private static Map<String, List<String>> tableOfSets() throws IOException {
         return ROW_OF_SETS
-                .matcher(Files.readString(DOCS.resolve("reference/configuration.md")))
+                .matcher(Files.readString(DOCS.resolve("../compatibility/defaults.md")))
                 .results()
                 .collect(Collectors.toMap(
                         row -> "outbox." + row.group(1),
