@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.store;
 
+import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.ScratchSchema;
@@ -15,6 +16,15 @@ class UrlOutboxStoreIT extends JdbcOutboxStoreContract {
     @Override
     DataSource dataSource() {
         return SCRATCH.dataSource();
+    }
+
+    @Override
+    void dropClaimIndex() throws SQLException {
+        if (List.of("mariadb", "mysql").contains(SCRATCH.dialect())) {
+            execute("DROP INDEX outbox_event_claim ON outbox_event");
+        } else {
+            super.dropClaimIndex();
+        }
     }
 
     @Override
