@@ -288,28 +288,55 @@ tests:
               summary: "orders@billing has events that keep failing, and are still retried. 'outboxctl find' names them."
               runbook_url: "docs/operations/runbook.md#poison-event"
       - {eval_time: 31m, alertname: OutboxEventKeepsFailing}
-  - name: a stopped service is reported within ten minutes, until it runs again; a release that removes a consumer is not
-    interval: 1m
+  - name: one of two WARs stops, and is reported until it runs again, also after a day
+    interval: 5m
     input_series:
-      - {series: 'outbox_consumer_paused{job="pods", instance="a", channel="orders", consumer="billing"}', values: '0x10'}
-      - {series: 'outbox_consumer_paused{job="pods", instance="b", channel="orders", consumer="billing"}', values: '_x30 0x10'}
-      # A new pod lacks the mailer.
-      - {series: 'outbox_consumer_paused{job="pods", instance="c", channel="orders", consumer="mailer"}', values: '0x5 stale'}
-      - {series: 'outbox_consumer_paused{job="pods", instance="c", channel="orders", consumer="shipping"}', values: '0x5 stale'}
-      - {series: 'outbox_consumer_paused{job="pods", instance="d", channel="orders", consumer="shipping"}', values: '_x8 0x32'}
-      # A server loses its only consumer.
-      - {series: 'outbox_consumer_paused{job="pods", instance="e", channel="orders", consumer="audit"}', values: '0x5 stale'}
-      - {series: 'outbox_stores_failing{job="pods", instance="e"}', values: '0x40'}
+      - {series: 'outbox_consumer_paused{job="shop", instance="a", channel="orders", consumer="billing"}', values: '0 stale'}
+      - {series: 'outbox_stores_failing{job="shop", instance="a"}', values: '0x302'}
+      - {series: 'outbox_consumer_missing{job="shop", instance="a", channel="orders", consumer="billing"}', values: '0 1x299 0 0'}
     alert_rule_test:
       - {eval_time: 7m, alertname: OutboxConsumerIsNotRunning}
-      - eval_time: 19m
+      - eval_time: 9m
         alertname: OutboxConsumerIsNotRunning
         exp_alerts:
           - exp_labels: {severity: critical, channel: orders, consumer: billing}
             exp_annotations:
               summary: "No node runs billing on orders any more."
               runbook_url: "docs/operations/runbook.md#no-node-runs-a-consumer"
-      - {eval_time: 31m, alertname: OutboxConsumerIsNotRunning}
+      - eval_time: 25h
+        alertname: OutboxConsumerIsNotRunning
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders, consumer: billing}
+            exp_annotations:
+              summary: "No node runs billing on orders any more."
+              runbook_url: "docs/operations/runbook.md#no-node-runs-a-consumer"
+      - {eval_time: 25h6m, alertname: OutboxConsumerIsNotRunning}
+  - name: a service in a crash loop is reported, although it is sometimes scraped
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_paused{job="billing", instance="a", channel="orders", consumer="billing"}', values: '0 stale 0 stale 0 stale 0'}
+      - {series: 'outbox_consumer_missing{job="billing", instance="a", channel="orders", consumer="billing"}', values: '0 stale 0 stale 0 stale 0'}
+      - {series: 'outbox_consumer_missing{job="shop", instance="b", channel="orders", consumer="billing"}', values: '1x6'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: OutboxConsumerIsNotRunning
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders, consumer: billing}
+            exp_annotations:
+              summary: "No node runs billing on orders any more."
+              runbook_url: "docs/operations/runbook.md#no-node-runs-a-consumer"
+  - name: a consumer's new name, a switch to another job and a restart are not reported
+    interval: 1m
+    input_series:
+      - {series: 'outbox_consumer_paused{job="pods", instance="a", channel="orders", consumer="totals"}', values: '0x5 stale'}
+      - {series: 'outbox_consumer_paused{job="pods", instance="b", channel="orders", consumer="totals-2"}', values: '_x5 0x15'}
+      - {series: 'outbox_consumer_missing{job="pods", instance="b", channel="orders", consumer="totals-2"}', values: '_x5 0x15'}
+      - {series: 'outbox_consumer_paused{job="blue", instance="c", channel="orders", consumer="billing"}', values: '0x5 stale'}
+      - {series: 'outbox_consumer_paused{job="green", instance="d", channel="orders", consumer="billing"}', values: '_x5 0x15'}
+      - {series: 'outbox_consumer_missing{job="green", instance="d", channel="orders", consumer="billing"}', values: '_x5 0x15'}
+      - {series: 'outbox_consumer_missing{job="green", instance="d", channel="orders", consumer="mailer"}', values: '_x13 1 1 1 0x4'}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: OutboxConsumerIsNotRunning}
   - name: different destinations are reported if they outlast a rolling move, until the wrong node stops
     interval: 1m
     input_series:

@@ -169,17 +169,9 @@ groups:
         annotations:
           summary: "On at least one node, {{ $labels.channel }} receives nothing from its broker, or from some of its partitions."
           runbook_url: "docs/operations/runbook.md#a-consumer-receives-nothing"
-      # Every consumer exports outbox_consumer_paused while it runs. One that is gone counts as removed on purpose if its node,
-      # or another consumer of that node, still runs. Silence the alert for a day when you shut down a whole service.
+      # The other nodes on the consumer's tables report this. For a service without any node, alert on Prometheus's "up".
       - alert: OutboxConsumerIsNotRunning
-        expr: >
-          count by (channel, consumer) (
-            max_over_time(outbox_consumer_paused[1d])
-            unless on (job, instance) (
-              outbox_stores_failing
-              or (max_over_time(outbox_consumer_paused[1d]) and on (job, channel, consumer) outbox_consumer_paused)
-            )
-          )
+        expr: max by (channel, consumer) (outbox_consumer_missing) > 0
         for: 3m
         labels: {severity: critical}
         annotations:

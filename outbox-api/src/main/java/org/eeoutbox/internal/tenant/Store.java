@@ -1,9 +1,11 @@
 package org.eeoutbox.internal.tenant;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
@@ -92,5 +94,15 @@ public interface Store {
      */
     default Optional<ReportWriter> newReportWriter() {
         return Optional.empty();
+    }
+
+    /**
+     * Finds the consumers of which the status says that no node runs them.
+     *
+     * @return their last reports; none if this store keeps no reports
+     * @throws org.eeoutbox.OutboxStoreException if the database fails
+     */
+    default List<ConsumerReport> missingConsumers() {
+        return List.of();
     }
 }

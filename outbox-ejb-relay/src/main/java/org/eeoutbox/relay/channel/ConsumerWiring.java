@@ -19,6 +19,7 @@ import org.eeoutbox.internal.connector.Rebalances;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerBeans;
+import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
@@ -54,6 +55,11 @@ public final class ConsumerWiring {
     /** Whether an incoming channel that receives nothing makes the node unready. That also holds while the relay is off. */
     public boolean affectReadiness() {
         return affectReadiness;
+    }
+
+    /** The plan of each channel that has typed consumers. */
+    public List<ConsumerPlan> plans() {
+        return plan.consumers();
     }
 
     /** All typed consumers. */

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -34,7 +33,7 @@ public final class ConsumerMetrics implements CallObserver {
 
     private final Map<Key, Recorders> recorders = new HashMap<>();
     private final Map<String, LongConsumer> retired = new HashMap<>();
-    private final Set<String> lastCallFailed = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> failedChannels = new ConcurrentHashMap<>();
     private final Supplier<List<SlowCall>> slowCalls;
     private final LongSupplier nanoClock;
     private final InstantSource clock;
@@ -70,10 +69,14 @@ public final class ConsumerMetrics implements CallObserver {
         return slowCalls.get().stream().filter(call -> call.consumer().equals(consumer));
     }
 
-    /** Whether a consumer's last call has failed, or one seems to hang. */
-    public boolean isFailing(String consumer) {
-        return lastCallFailed.contains(consumer)
-                || slowCallsOf(consumer).anyMatch(call -> call.elapsed().compareTo(HANGING) >= 0);
+    /** The channel of a consumer's last call, if that has failed. */
+    public Optional<String> failedChannel(String consumer) {
+        return Optional.ofNullable(failedChannels.get(consumer));
+    }
+
+    /** Whether one of a consumer's calls seems to hang. */
+    public boolean hangs(String consumer) {
+        return slowCallsOf(consumer).anyMatch(call -> call.elapsed().compareTo(HANGING) >= 0);
     }
 
     @Override
@@ -83,12 +86,12 @@ public final class ConsumerMetrics implements CallObserver {
         return failure -> {
             own.callTime().accept(nanoClock.getAsLong() - start);
             if (failure == null) {
-                lastCallFailed.remove(call.consumer());
+                failedChannels.remove(call.consumer());
                 Runnable effect = () ->
                         lag(call.event().metadata()).ifPresent(lag -> own.lag().accept(lag.toNanos()));
                 call.outcome().shared().ifPresentOrElse(batch -> batch.afterCommit(effect), effect);
             } else {
-                lastCallFailed.add(call.consumer());
+                failedChannels.put(call.consumer(), call.channel());
             }
         };
     }

@@ -76,6 +76,13 @@ public enum Metric {
             "outbox.consumer.failing",
             "1 while the last delivery to the consumer has failed, or a call has been running for a minute",
             "consumer"),
+    /** From the nodes' reports. */
+    CONSUMER_MISSING(
+            Kind.GAUGE,
+            "outbox.consumer.missing",
+            "1 while no node runs the consumer, cluster-wide",
+            "channel",
+            "consumer"),
     /** From the start of a call to its end, whatever the outcome. */
     CALL_TIME(Kind.TIMER, "outbox.consumer.call", "Duration of a consumer's calls", "channel", "consumer"),
     /** From the event's time to the end of a successful call. */

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.relay.CommittedEvents;
+import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.RelayLog;
@@ -86,7 +88,16 @@ public final class Node {
                 () -> tables.flatMap(all -> all.defaultStore().newReportWriter()),
                 new ReportSource(plan, delivery.orElse(null), receivers),
                 host::nanoTime);
-        metrics = NodeMetrics.export(parts, stores, publishing, delivery, receivers, reporter);
+        Supplier<List<ConsumerReport>> missing =
+                () -> tables.map(all -> all.defaultStore().missingConsumers()).orElse(List.of());
+        metrics = NodeMetrics.export(
+                parts,
+                stores,
+                publishing,
+                delivery,
+                receivers,
+                reporter,
+                meter -> new MissingConsumerGauges(meter, missing, host::nanoTime));
     }
 
     /**
@@ -178,6 +189,7 @@ public final class Node {
         if (!stopping && (publishing.isEmpty() || !pace.isFailing())) {
             delivery.ifPresent(DeliveryEngine::renew);
             reporter.reportIfDue();
+            metrics.ifPresent(NodeMetrics::refreshMissingConsumers);
         }
     }
 

@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.engine.RelayListener;
+import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
 import org.eeoutbox.relay.metrics.LogView;
 import org.eeoutbox.relay.metrics.Meter;
@@ -31,6 +34,8 @@ final class NodeMetrics {
     private final ReceiverWatch receivers;
     private final RelayMetrics events;
     private final Optional<ConsumerMetrics> calls;
+    private final MissingConsumerGauges missing;
+    private volatile BiPredicate<String, String> failuresAreGone = (channel, consumer) -> false;
     private final LogView wal = new LogView();
     private final Set<String> exportedInboxes = ConcurrentHashMap.newKeySet();
 
@@ -39,9 +44,11 @@ final class NodeMetrics {
             NodeParts parts,
             Set<String> channels,
             Optional<DeliveryEngine> delivery,
-            ReceiverWatch receivers) {
+            ReceiverWatch receivers,
+            MissingConsumerGauges missing) {
         this.meter = meter;
         this.parts = parts;
+        this.missing = missing;
         this.receivers = receivers;
         events = new RelayMetrics(meter, channels, System::nanoTime);
         calls = delivery.map(engine -> new ConsumerMetrics(
@@ -58,7 +65,8 @@ final class NodeMetrics {
             Optional<Publishing> publishing,
             Optional<DeliveryEngine> delivery,
             ReceiverWatch receivers,
-            NodeReporter reporter) {
+            NodeReporter reporter,
+            Function<Meter, MissingConsumerGauges> missing) {
         Optional<Meter> meter = Optional.empty();
         try {
             meter = parts.meter();
@@ -67,7 +75,13 @@ final class NodeMetrics {
                 return Optional.empty();
             }
             Set<String> channels = publishing.map(Publishing::channels).orElse(Set.of());
-            NodeMetrics metrics = new NodeMetrics(meter.get(), parts, channels, delivery, receivers);
+            NodeMetrics metrics =
+                    new NodeMetrics(meter.get(), parts, channels, delivery, receivers, missing.apply(meter.get()));
+            if (publishing.isPresent() && delivery.isPresent()) {
+                BacklogView backlog = publishing.get().figures().backlog();
+                metrics.failuresAreGone =
+                        new StoredFailures(parts.plan().consumers().plans(), backlog, stores, delivery.get())::areGone;
+            }
             publishing.ifPresent(each -> metrics.exportChannels(channels, each.figures(), stores));
             publishing.ifPresent(each -> metrics.meter.gauge(Metric.UNSERVED, each.unserved()::total));
             channels.stream()
@@ -117,6 +131,7 @@ final class NodeMetrics {
             for (String name : delivery.consumers().getOrDefault(channel, List.of())) {
                 meter.gauge(
                         Metric.CONSUMER_PAUSED, () -> delivery.pauses().isPaused(channel, name) ? 1 : 0, channel, name);
+                missing.export(channel, name);
                 ConsumerIsolation isolation = delivery.isolation(channel, name);
                 meter.gauge(Metric.CONSUMER_DIVERTED, () -> isolation.isDiverted() ? 1 : 0, channel, name);
                 meter.gauge(Metric.CONSUMER_CIRCUIT_OPEN, () -> isolation.isCircuitOpen() ? 1 : 0, channel, name);
@@ -126,7 +141,8 @@ final class NodeMetrics {
         Set<String> withoutInbox = new TreeSet<>();
         delivery.consumers().values().forEach(withoutInbox::addAll);
         parts.inboxes().forEach(inbox -> withoutInbox.removeAll(inbox.consumers()));
-        withoutInbox.forEach(name -> meter.gauge(Metric.CONSUMER_FAILING, () -> callsFail(name) ? 1 : 0, name));
+        withoutInbox.forEach(name ->
+                meter.gauge(Metric.CONSUMER_FAILING, () -> isFailing(name, /* inInbox= */ false) ? 1 : 0, name));
     }
 
     /** Can be repeated, since some consumers are known only once they have called the inbox. */
@@ -145,11 +161,22 @@ final class NodeMetrics {
             String word = kind.name().toLowerCase(Locale.ROOT);
             meter.gauge(Metric.INBOX, () -> (double) inbox.count(consumer, kind), consumer, word);
         }
-        meter.gauge(Metric.CONSUMER_FAILING, () -> inbox.isFailing(consumer) || callsFail(consumer) ? 1 : 0, consumer);
+        meter.gauge(Metric.CONSUMER_FAILING, () -> isFailing(consumer, inbox.isFailing(consumer)) ? 1 : 0, consumer);
     }
 
-    private boolean callsFail(String consumer) {
-        return calls.isPresent() && calls.get().isFailing(consumer);
+    /** {@code inInbox} says whether the inbox's last delivery has failed, which is all that is known of an untyped consumer. */
+    private boolean isFailing(String consumer, boolean inInbox) {
+        if (calls.isEmpty()) {
+            return inInbox;
+        }
+        String channel = calls.get().failedChannel(consumer).orElse(null);
+        boolean failed = channel == null ? inInbox : !failuresAreGone.test(channel, consumer);
+        return failed || calls.get().hangs(consumer);
+    }
+
+    /** Reads which consumers no node runs, if that is due. Blocks while the database does. */
+    void refreshMissingConsumers() {
+        missing.refreshIfDue();
     }
 
     RelayListener listener() {
@@ -168,6 +195,7 @@ final class NodeMetrics {
     }
 
     void close() {
+        missing.close();
         receivers.hideMetrics();
         meter.close();
     }

@@ -70,10 +70,10 @@ class ConsumerMetricsTest {
     @Test
     void everyCallIsTimedAndASuccessfulOneGivesTheLag() {
         call(new IOException());
-        assertThat(metrics.isFailing("billing")).isTrue();
+        assertThat(metrics.failedChannel("billing")).contains("orders");
         call(null);
 
-        assertThat(metrics.isFailing("billing")).isFalse();
+        assertThat(metrics.failedChannel("billing")).isEmpty();
         assertThat(recorded)
                 .isEqualTo(Map.of(
                         Metric.CALL_TIME, List.of(7L, 7L),
@@ -126,9 +126,9 @@ class ConsumerMetricsTest {
     void aSlowCallCountsAsFailingAfterAMinute() {
         slow.add(new SlowCall("orders", "billing", "Billing.on", "1", Duration.ofSeconds(59)));
         assertThat(gauges.get(Metric.SLOW_CALLS).getAsDouble()).isOne();
-        assertThat(metrics.isFailing("billing")).isFalse();
+        assertThat(metrics.hangs("billing")).isFalse();
 
         slow.add(new SlowCall("orders", "billing", "Billing.on", "2", Duration.ofSeconds(60)));
-        assertThat(metrics.isFailing("billing")).isTrue();
+        assertThat(metrics.hangs("billing")).isTrue();
     }
 }

@@ -1,11 +1,13 @@
 package org.eeoutbox.jpa.wiring.stores;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
@@ -22,6 +24,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.report.JdbcReportWriter;
+import org.eeoutbox.jpa.store.report.MissingConsumers;
 import org.eeoutbox.jpa.store.rollout.UnservedChannels;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
@@ -175,5 +178,10 @@ public class JdbcStore implements OperatedStore {
     public Optional<ReportWriter> newReportWriter() {
         return Optional.of(new JdbcReportWriter(
                 new SqlRunner(TimedSource.forRelay(relaySource()), schema::context), System::nanoTime));
+    }
+
+    @Override
+    public List<ConsumerReport> missingConsumers() {
+        return MissingConsumers.find(new SqlRunner(TimedSource.forRelay(relaySource()), schema::context));
     }
 }
