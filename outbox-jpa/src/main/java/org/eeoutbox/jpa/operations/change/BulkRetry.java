@@ -25,8 +25,6 @@ import org.eeoutbox.spi.ShardId;
 /** Makes the retries of many events due, and explains what else they wait for. For one run. */
 public final class BulkRetry {
 
-    static final String OPEN_CIRCUIT = "Some wait for an open circuit breaker, which only a successful call closes."
-            + " It tries one event every few seconds, and the others follow its first success.";
     static final String NOT_PARKED =
             "A broker's message that is not parked waits in its node's memory, and a restart retries it.";
 
@@ -98,7 +96,8 @@ public final class BulkRetry {
             session.pauseNote(channel).ifPresent(note -> text.append(" " + note));
         }
         if (circuitOpen) {
-            text.append(" " + OPEN_CIRCUIT);
+            text.append(" Some wait for an open circuit breaker, which only a successful call closes."
+                    + " It tries one event every few seconds, and the others follow its first success.");
         }
         return text.toString();
     }

@@ -17,7 +17,6 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.Waiting;
-import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
@@ -43,7 +42,6 @@ public final class FailedEventsRetry {
     private long done;
     private long quarantined;
     private long skipped;
-    private boolean circuitOpen;
 
     public FailedEventsRetry(Operator operator, Intent intent, Consumer<BulkOutcome> progress) {
         this.operator = operator;
@@ -111,7 +109,6 @@ public final class FailedEventsRetry {
         done++;
         quarantined += EventActions.isQuarantined(retried.event()) ? 1 : 0;
         skipped += retried.skipped() ? 1 : 0;
-        circuitOpen |= EventActions.waitsFor(retried.event(), RequestedWaits.CIRCUIT_OPEN);
         channels.add(retried.event().aggregate().channel());
     }
 
@@ -131,9 +128,6 @@ public final class FailedEventsRetry {
         }
         for (String channel : channels) {
             session.pauseNote(channel).ifPresent(notes::add);
-        }
-        if (circuitOpen) {
-            notes.add(BulkRetry.OPEN_CIRCUIT);
         }
         ChannelConsumers consumers = ChannelConsumers.read(session);
         return new RetryReport(outcome(), channels.stream().map(consumers::of).toList(), notes);
