@@ -20,6 +20,7 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
@@ -322,9 +323,10 @@ public final class ConsumerPlanner {
         return Optional.of(reader.incoming(channel)).filter(each -> facts.usesInbox(channel) && hasConnector(each));
     }
 
-    /** Throws if a consumer group, queue or subscription has a derived name, and the configuration forbids that. */
+    /** Throws if a consumer group, queue or subscription has a derived or a shared name, and the configuration forbids that. */
     public void checkNames(List<ConsumerPlan> plans) {
         new DerivedNames(facts, config).check(plans);
+        Mistake.report(SharedGroups.among(plans), config);
     }
 
     /** Returns the messages to log at startup: where each channel's events come from, and any warnings. */
