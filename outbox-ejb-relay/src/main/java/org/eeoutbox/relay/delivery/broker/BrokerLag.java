@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how far one channel is behind its broker, as the age that each partition's latest message had when it was consumed.
- * That counts only while more is waiting, so an idle channel has no lag. Thread-safe.
+ * That age depends on the producer's clock, so it counts only while this node sees a backlog too: the partition's waiting records
+ * will take a while, or, if the connector does not count them, the channel has been busy for a while. Thread-safe.
  */
 public final class BrokerLag {
 
@@ -27,23 +28,50 @@ public final class BrokerLag {
     /** A busy channel can be without a running call for this long, as between two fetches. */
     private static final Duration BETWEEN_CALLS = Duration.ofSeconds(2);
 
-    private record Consumed(EventMetadata message, Instant at) {}
+    /** The least work that counts as a backlog. */
+    private static final long BACKLOG_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** The pace and the load are those of about this period. */
+    private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
+
+    /** A partition's latest message, and how many it has had since a time on the nanosecond clock. */
+    private record Consumed(EventMetadata message, Instant at, double count, long since) {
+
+        Consumed followedBy(Consumed next) {
+            long elapsed = next.since - since;
+            return elapsed > WINDOW_NANOS
+                    ? new Consumed(next.message, next.at, (count + 1) / 2, since + elapsed / 2)
+                    : new Consumed(next.message, next.at, count + 1, since);
+        }
+
+        /** Less than a second is too short to show a pace. */
+        double nanosPerRecord(long now) {
+            return Math.max(1e9, (double) (now - since)) / count;
+        }
+    }
 
     private final Map<Partition, Consumed> latest = new ConcurrentHashMap<>();
     private final LongSupplier nanoClock;
     private final InstantSource clock;
     private volatile @Nullable Long consumedAt;
+    private long measuredAt;
+
+    /** The recent time with a running call, less the time without one. */
+    private long busyNanos;
 
     public BrokerLag(LongSupplier nanoClock, InstantSource clock) {
         this.nanoClock = nanoClock;
         this.clock = clock;
+        this.measuredAt = nanoClock.getAsLong();
     }
 
     public void consumed(EventMetadata message) {
-        consumedAt = nanoClock.getAsLong();
-        latest.put(
+        long now = nanoClock.getAsLong();
+        consumedAt = now;
+        latest.merge(
                 new Partition(message.topic().orElse(""), message.partition().orElse(0)),
-                new Consumed(message, clock.instant()));
+                new Consumed(message, clock.instant(), 1, now),
+                Consumed::followedBy);
     }
 
     public boolean hasConsumedWithin(Duration time) {
@@ -57,7 +85,10 @@ public final class BrokerLag {
      * @param records how many wait in each of the node's partitions; empty if the connector does not report that
      * @param calling whether one of the channel's consumers is being called
      */
-    public Duration measure(Map<Partition, Double> records, boolean calling) {
+    public synchronized Duration measure(Map<Partition, Double> records, boolean calling) {
+        long elapsed = nanoClock.getAsLong() - measuredAt;
+        measuredAt += elapsed;
+        busyNanos = calling ? Math.min(WINDOW_NANOS, busyNanos + elapsed) : Math.max(0, busyNanos - elapsed);
         if (!calling && !hasConsumedWithin(BETWEEN_CALLS)) {
             latest.clear();
         } else if (records.isEmpty()) {
@@ -70,12 +101,21 @@ public final class BrokerLag {
         } else {
             latest.keySet().removeIf(partition -> records.getOrDefault(partition, 0.0) == 0);
         }
-        return latest.values().stream()
+        return latest.entrySet().stream()
+                .filter(each -> isBacklog(each.getValue(), records.getOrDefault(each.getKey(), Double.NaN)))
+                .map(Map.Entry::getValue)
                 .flatMap(each -> sentAt(each.message()).map(sent -> Duration.between(sent, each.at())).stream())
                 .filter(lag -> lag.compareTo(NOTICEABLE) >= 0)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
                 .truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private boolean isBacklog(Consumed partition, double waiting) {
+        if (Double.isNaN(waiting)) {
+            return busyNanos >= BACKLOG_NANOS;
+        }
+        return waiting * partition.nanosPerRecord(measuredAt) >= (double) BACKLOG_NANOS;
     }
 
     /** Prefers the record's own time, since a replayed event may be much older. */

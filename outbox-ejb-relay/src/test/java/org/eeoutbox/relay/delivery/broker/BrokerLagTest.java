@@ -35,6 +35,7 @@ class BrokerLagTest {
 
     @Test
     void aChannelIsLateWhileItIsBusyAndNotOnceItIsIdle() {
+        beBusyForAMinute();
         consume(0, HOUR);
         assertThat(lag.measure(Map.of(), false)).as("between two calls").isEqualTo(HOUR);
         now = now.plusSeconds(120);
@@ -45,6 +46,7 @@ class BrokerLagTest {
 
     @Test
     void withoutTheConnectorsFiguresAQuietPartitionStopsCounting() {
+        beBusyForAMinute();
         consume(0, HOUR);
         now = now.plusSeconds(11);
         consume(1, Duration.ZERO);
@@ -54,12 +56,37 @@ class BrokerLagTest {
 
     @Test
     void theEventsOwnTimeCountsOnlyWithoutThatOfTheRecord() {
+        beBusyForAMinute();
         consume(0, Duration.ofSeconds(1));
         assertThat(lag.measure(Map.of(), true)).isZero();
 
         lag.consumed(EventMetadata.of(Map.of("time", now.minus(HOUR).toString()), Map.of()));
 
         assertThat(lag.measure(Map.of(), true)).isEqualTo(HOUR);
+    }
+
+    @Test
+    void aProducersClockIsNoLagWhileTheConsumerKeepsUp() {
+        for (int i = 0; i < 3_000; i++) {
+            consume(0, Duration.ofMinutes(2));
+            now = now.plusMillis(100);
+            assertThat(lag.measure(Map.of(FIRST, 1.0 + i % 5), true)).isZero();
+        }
+        assertThat(lag.measure(Map.of(FIRST, 1_200.0), true)).isEqualTo(Duration.ofMinutes(2));
+    }
+
+    @Test
+    void withoutTheConnectorsFiguresOccasionalCallsAreNoBacklog() {
+        for (int i = 0; i < 300; i++) {
+            consume(0, Duration.ofMinutes(2));
+            now = now.plusSeconds(1);
+            assertThat(lag.measure(Map.of(), i % 3 == 0)).isZero();
+        }
+    }
+
+    private void beBusyForAMinute() {
+        now = now.plusSeconds(60);
+        assertThat(lag.measure(Map.of(), true)).isZero();
     }
 
     private void consume(int partition, Duration age) {
