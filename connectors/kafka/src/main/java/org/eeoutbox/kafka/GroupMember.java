@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
+import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.support.BrokerReceiver;
 
 /**
@@ -61,6 +62,8 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     private final Commits commits;
     private final Positions positions;
     private final Surveys surveys;
+    private final StatusReporter status;
+    private final GroupPartitions groupPartitions = new GroupPartitions();
     private final Map<TopicPartition, Long> pausedUntil = new HashMap<>();
     private Set<TopicPartition> inDoubt = Set.of();
     private boolean subscribed;
@@ -77,6 +80,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
         this.consumer = consumer;
         this.settings = channel.settings();
         this.partitions = channel.partitions();
+        this.status = channel.status();
         this.state = state;
         this.messages = messages;
         this.wake = wake;
@@ -138,7 +142,9 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     private void apply(Survey survey) {
         positions.apply(survey).forEach(this::startOver);
         state.surveyed(survey);
-        if (settings.group().isEmpty() && survey.failure() == null) {
+        if (settings.group().isPresent()) {
+            status.groupPartitions(groupPartitions.after(survey));
+        } else if (survey.failure() == null) {
             takeAllPartitions(survey);
         }
         if (!joined) {
@@ -195,6 +201,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     private void own(Collection<TopicPartition> ids) {
         long now = System.nanoTime();
         ids.forEach(id -> partitions.put(new Partition(id, new Assignment(commits::holdsLease), now)));
+        groupPartitions.assigned(now);
         state.partitionsChanged();
         surveys.hurry();
     }
@@ -288,6 +295,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
         pausedUntil.keySet().removeAll(Set.copyOf(ids));
         ids.forEach(positions::forget);
         messages.purge();
+        groupPartitions.revoked();
         state.partitionsChanged();
         return revoked;
     }

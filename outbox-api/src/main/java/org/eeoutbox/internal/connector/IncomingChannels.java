@@ -127,7 +127,8 @@ public final class IncomingChannels {
                 shown.needsRestart(),
                 shown.awaitsTopic(),
                 Map.copyOf(lags),
-                shown.lost());
+                shown.lost(),
+                all.stream().mapToInt(IncomingStatus::groupPartitions).min().orElseThrow());
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param awaitsTopic whether its only problem is a missing topic or a paused consumer, which is the same on every node
  * @param lags by this node's partitions, the offsets from the first unfinished record to the end; NaN if unknown
  * @param lost how many offsets the broker has deleted before they were read, since the application's start
+ * @param groupPartitions how many partitions its consumer group has to read; 0 if that is unknown, and around a rebalance
  */
 public record IncomingStatus(
         String channel,
@@ -26,7 +27,8 @@ public record IncomingStatus(
         boolean needsRestart,
         boolean awaitsTopic,
         Map<Partition, Double> lags,
-        long lost) {
+        long lost,
+        int groupPartitions) {
 
     /** Whether a channel receives. */
     public enum State {
@@ -88,6 +90,6 @@ public record IncomingStatus(
      * @return a status without a time or a lag
      */
     public static IncomingStatus withoutEvidence(String channel, State state, String detail) {
-        return new IncomingStatus(channel, state, Optional.empty(), detail, false, false, Map.of(), 0);
+        return new IncomingStatus(channel, state, Optional.empty(), detail, false, false, Map.of(), 0, 0);
     }
 }

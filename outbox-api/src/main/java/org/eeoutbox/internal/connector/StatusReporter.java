@@ -24,6 +24,7 @@ public final class StatusReporter {
     private final InstantSource clock;
     private final LongSupplier nanoClock;
     private volatile Map<Partition, DoubleSupplier> lags = Map.of();
+    private volatile int groupPartitions;
     private State state = State.STARTING;
     private Instant since;
     private String detail = "";
@@ -96,8 +97,18 @@ public final class StatusReporter {
      * @param owned each one's lag, or NaN while that is unknown; called on any thread, and must not block
      */
     public void partitions(Map<Partition, DoubleSupplier> owned) {
+        groupPartitions = 0;
         lags = Map.copyOf(owned);
         owned.keySet().forEach(partition -> channels.found(channel, partition));
+    }
+
+    /**
+     * Reports the size of the consumer group's work, until this client's partitions change.
+     *
+     * @param count the partitions of all topics that the channel reads; 0 unless the group has finished rebalancing
+     */
+    public void groupPartitions(int count) {
+        groupPartitions = count;
     }
 
     /**
@@ -124,7 +135,15 @@ public final class StatusReporter {
         synchronized (this) {
             noticeSilence();
             return new IncomingStatus(
-                    channel, state, Optional.of(since), detail, needsRestart, awaitsTopic, Map.copyOf(measured), lost);
+                    channel,
+                    state,
+                    Optional.of(since),
+                    detail,
+                    needsRestart,
+                    awaitsTopic,
+                    Map.copyOf(measured),
+                    lost,
+                    groupPartitions);
         }
     }
 
@@ -164,6 +183,7 @@ public final class StatusReporter {
 
     /** The loop has closed its client. */
     public synchronized void clientClosed() {
+        groupPartitions = 0;
         lags = Map.of();
         waiting = state == State.STARTING;
     }

@@ -1,6 +1,10 @@
 package org.eeoutbox.internal.consumer;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxMessage;
@@ -31,8 +35,10 @@ public record ParkingChannel(String channel, String consumer) {
      */
     public static final String FAILURE = "outbox.failure";
 
-    private static final Pattern SHORTENED =
-            Pattern.compile("(?s)(.{" + (OutboxMessage.MAX_CHANNEL - 9) + "})(~\\p{XDigit}{8})");
+    /** How much of a shortened name precedes its hash. */
+    private static final int KEPT_LENGTH = OutboxMessage.MAX_CHANNEL - 9;
+
+    private static final Pattern SHORTENED = Pattern.compile("(?s)(.{" + KEPT_LENGTH + "})(~\\p{XDigit}{8})");
 
     /**
      * Splits a parking channel's name into the original channel and the consumer.
@@ -84,6 +90,29 @@ public record ParkingChannel(String channel, String consumer) {
         Matcher shortened = SHORTENED.matcher(name);
         return name.startsWith(prefix)
                 || (shortened.matches() && parse(incoming).isEmpty() && prefix.startsWith(shortened.group(1)));
+    }
+
+    /**
+     * Finds a channel's parking channels, without testing every name.
+     *
+     * @param <T> what is known about each channel
+     * @param channels by name, in their natural order
+     * @param incoming a channel's whole name
+     * @return the values of those for which {@link #isOf} holds
+     */
+    public static <T> List<T> allOf(SortedMap<String, T> channels, String incoming) {
+        String whole = incoming + Parking.SEPARATOR;
+        String prefix = whole.substring(0, Math.min(whole.length(), KEPT_LENGTH));
+        List<T> found = new ArrayList<>();
+        for (Map.Entry<String, T> each : channels.tailMap(prefix).entrySet()) {
+            if (!each.getKey().startsWith(prefix)) {
+                break;
+            }
+            if (isOf(each.getKey(), incoming)) {
+                found.add(each.getValue());
+            }
+        }
+        return found;
     }
 
     /**

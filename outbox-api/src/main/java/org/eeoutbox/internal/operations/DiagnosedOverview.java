@@ -40,7 +40,7 @@ public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> no
      * @param onlyReported whether the state would be OK but for the nodes' reports
      * @param cause the cause's code, such as {@code calls-hang}
      * @param event the stored event that shows the cause, if there is one
-     * @param command an outboxctl command for the next step, which changes nothing
+     * @param suggestions commands for the next steps
      * @param failing the events that keep failing, even if the row has a more urgent cause
      */
     public record Row(
@@ -49,8 +49,16 @@ public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> no
             boolean onlyReported,
             String cause,
             @Nullable EventInfo event,
-            @Nullable String command,
+            List<Suggestion> suggestions,
             @Nullable Failing failing) {}
+
+    /**
+     * An outboxctl command that shows or previews something, and so changes nothing.
+     *
+     * @param when such as "once the cause is fixed"; null if the command concerns the row's event
+     * @param command quoted for a shell
+     */
+    public record Suggestion(@Nullable String when, String command) {}
 
     /**
      * Events that have failed repeatedly, and are not quarantined yet.
@@ -82,7 +90,7 @@ public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> no
                                 false,
                                 "unknown",
                                 null,
-                                null,
+                                List.of(),
                                 null))
                         .toList(),
                 List.of());

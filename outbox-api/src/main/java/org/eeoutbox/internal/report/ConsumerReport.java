@@ -27,12 +27,38 @@ public record ConsumerReport(
      * @param records how many wait in the node's partitions; null if that is unknown
      * @param lag how long the latest messages had waited in the broker; zero if they were not late
      * @param retrying how long a message that holds back later ones has been retried, or zero
+     * @param partitions null around a rebalance, without a consumer group, and if the connector does not report them
      */
-    public record Intake(Reception reception, @Nullable Long records, Duration lag, Duration retrying) {
+    public record Intake(
+            Reception reception,
+            @Nullable Long records,
+            Duration lag,
+            Duration retrying,
+            @Nullable PartitionShare partitions) {
 
         /** That of a channel without a broker. */
         public static final Intake LOCAL = new Intake(Reception.LOCAL, null, Duration.ZERO, Duration.ZERO);
+
+        /**
+         * Describes a channel whose partitions are unknown.
+         *
+         * @param reception whether events arrive
+         * @param records how many wait, or null
+         * @param lag how long the latest messages had waited
+         * @param retrying how long a message has been retried
+         */
+        public Intake(Reception reception, @Nullable Long records, Duration lag, Duration retrying) {
+            this(reception, records, lag, retrying, null);
+        }
     }
+
+    /**
+     * A part of a consumer group's partitions.
+     *
+     * @param held the number of partitions in this part
+     * @param total the number in all topics that the channel reads
+     */
+    public record PartitionShare(int held, int total) {}
 
     /**
      * A consumer's calls on a node.
@@ -41,11 +67,13 @@ public record ConsumerReport(
      * @param stopping the number of calls that do not return, if they have stopped the consumer
      * @param busiest whether it has lately taken the most time of its channel's consumers
      * @param diverted whether its events are parked without a call, so that it delays no other consumer
+     * @param bottleneck what limits its throughput
      */
-    public record Calls(@Nullable LongCall longest, int stopping, boolean busiest, boolean diverted) {
+    public record Calls(
+            @Nullable LongCall longest, int stopping, boolean busiest, boolean diverted, Bottleneck bottleneck) {
 
         /** Those of an idle consumer. */
-        public static final Calls NONE = new Calls(null, 0, false, false);
+        public static final Calls NONE = new Calls(null, 0, false, false, Bottleneck.UNKNOWN);
     }
 
     /**

@@ -24,6 +24,7 @@ import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
@@ -46,6 +47,7 @@ public final class ConsumerReports implements CallObserver {
     private final Map<String, Scheduler> schedulers;
     private final List<ChannelSubscriber> subscribers;
     private final Map<String, BrokerLag> lags = new HashMap<>();
+    private final Map<String, ChannelLoad> loads;
 
     /** Each consumer's last failure, by its own channel. */
     private final Map<String, FailureSummary> failures = new ConcurrentHashMap<>();
@@ -57,16 +59,21 @@ public final class ConsumerReports implements CallObserver {
             Map<String, ChannelDeliveries> channels,
             Map<String, Scheduler> schedulers,
             List<ChannelSubscriber> subscribers,
+            Map<String, ChannelLoad> loads,
             LongSupplier nanoClock) {
         this.channels = new TreeMap<>(channels);
         this.schedulers = schedulers;
         this.subscribers = subscribers;
+        this.loads = loads;
         channels.keySet().forEach(name -> lags.put(name, new BrokerLag(nanoClock, InstantSource.system())));
     }
 
     @Override
     public Ending started(Call call) {
+        ChannelLoad load = requireNonNull(loads.get(call.channel()));
+        load.started(call);
         return failure -> {
+            load.ended(call);
             if (failure != null) {
                 FailureSummary summary = FailureSummary.of(RedactedException.original(failure));
                 failures.put(Parking.channel(call.channel(), call.consumer()), summary);
@@ -86,6 +93,8 @@ public final class ConsumerReports implements CallObserver {
         channels.forEach((channel, events) -> {
             Scheduler scheduler = requireNonNull(schedulers.get(channel));
             Intake intake = events.channel().isLocal() ? Intake.LOCAL : intake(events.channel(), scheduler, incoming);
+            ChannelLoad load = requireNonNull(loads.get(channel));
+            load.sample(events.recipients());
             for (Recipient consumer : events.recipients()) {
                 FailureSummary failure = null;
                 if (consumer.isolation().isCircuitOpen()) {
@@ -93,7 +102,8 @@ public final class ConsumerReports implements CallObserver {
                 } else if (!intake.retrying().isZero()) {
                     failure = failuresOfChannels.get(channel);
                 }
-                reports.add(new ConsumerReport(channel, consumer.name(), intake, calls(consumer, scheduler), failure));
+                reports.add(new ConsumerReport(
+                        channel, consumer.name(), intake, calls(consumer, scheduler, load), failure));
             }
         });
         return reports;
@@ -121,7 +131,10 @@ public final class ConsumerReports implements CallObserver {
                 lag.measure(status.lags(), scheduler.busiestConsumer().isPresent()),
                 stalls.flatMap(each -> each.retryAge(channel.name()))
                         .orElse(Duration.ZERO)
-                        .truncatedTo(ChronoUnit.SECONDS));
+                        .truncatedTo(ChronoUnit.SECONDS),
+                status.groupPartitions() == 0
+                        ? null
+                        : new PartitionShare(status.lags().size(), status.groupPartitions()));
     }
 
     private static Reception reception(IncomingStatus status, BrokerLag lag) {
@@ -139,7 +152,7 @@ public final class ConsumerReports implements CallObserver {
         return Double.isNaN(sum) ? null : (long) sum;
     }
 
-    private static Calls calls(Recipient consumer, Scheduler scheduler) {
+    private static Calls calls(Recipient consumer, Scheduler scheduler, ChannelLoad load) {
         Duration slowAfter = scheduler.settings().slowAfter();
         LongCall longest = scheduler.callsLongerThan(CallReport.LONG_CALL).stream()
                 .filter(call -> call.consumer().equals(consumer.name()))
@@ -153,6 +166,7 @@ public final class ConsumerReports implements CallObserver {
                 longest,
                 consumer.isPaused() ? 0 : consumer.isolation().stoppingCalls(),
                 scheduler.busiestConsumer().filter(consumer.name()::equals).isPresent(),
-                consumer.isolation().isDiverted());
+                consumer.isolation().isDiverted(),
+                load.of(consumer.name()));
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -98,6 +99,7 @@ public final class DeliveryEngine {
     private final Pauses pauses;
     private final NodeRecord record;
     private final Set<String> relayed;
+    private final int localConcurrency;
     private final Peers peers;
     private final Membership membership;
     private volatile boolean started;
@@ -119,6 +121,7 @@ public final class DeliveryEngine {
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.local = new LocalChannels(routes, defaults);
         this.relayed = defaults.relayed();
+        this.localConcurrency = defaults.localConcurrency();
         this.threads = threads;
         this.clock = nanoClock;
         this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
@@ -195,9 +198,15 @@ public final class DeliveryEngine {
         return record.id();
     }
 
-    /** Begins to observe the consumers for the node's report. */
-    public ConsumerReports reports() {
-        ConsumerReports reports = new ConsumerReports(deliveries, schedulers, subscribers, clock);
+    /** Begins to observe the consumers for the node's report, given each channel's {@code max-rate} or 0. */
+    public ConsumerReports reports(ToIntFunction<String> maxRates) {
+        Map<String, ChannelLoad> loads = new HashMap<>();
+        for (ConsumerChannel each : registry.channels()) {
+            loads.put(
+                    each.name(),
+                    new ChannelLoad(each.concurrency(localConcurrency), maxRates.applyAsInt(each.name()), clock));
+        }
+        ConsumerReports reports = new ConsumerReports(deliveries, schedulers, subscribers, loads, clock);
         observe(reports);
         return reports;
     }

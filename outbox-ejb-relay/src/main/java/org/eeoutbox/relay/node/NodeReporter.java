@@ -70,6 +70,7 @@ final class NodeReporter {
                 report.intake().reception(),
                 report.intake().lag(),
                 report.intake().retrying(),
+                Optional.ofNullable(report.intake().partitions()),
                 report.calls().stopping(),
                 report.calls().diverted(),
                 Optional.ofNullable(report.calls().longest()),

@@ -11,6 +11,7 @@ import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.delivery.ConsumerReports;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
+import org.eeoutbox.relay.engine.RelayConfig.Policy;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,12 @@ final class ReportSource implements Supplier<NodeReport> {
 
     ReportSource(ChannelDeployment plan, @Nullable DeliveryEngine delivery, ReceiverWatch receivers) {
         this.id = delivery == null ? UUID.randomUUID() : delivery.nodeId();
-        this.consumers = delivery == null ? null : delivery.reports();
+        Map<String, Policy> policies =
+                plan.settings().map(settings -> settings.relay().policies()).orElse(Map.of());
+        this.consumers = delivery == null
+                ? null
+                : delivery.reports(channel ->
+                        policies.getOrDefault(channel, Policy.DEFAULT).maxRate());
         this.receivers = receivers;
         for (String channel : plan.channels()) {
             if (ParkingChannel.parse(channel).isEmpty()) {

@@ -102,7 +102,7 @@ class RelayHealthTest {
             State state, boolean needsRestart, boolean readiness, boolean live, boolean ready) {
         var since = Optional.of(Instant.parse("2030-01-02T03:04:05.678Z"));
         consumers = new NodeStatus.Consumers(
-                List.of(new IncomingStatus("orders", state, since, "details", needsRestart, false, Map.of(), 0)),
+                List.of(new IncomingStatus("orders", state, since, "details", needsRestart, false, Map.of(), 0, 0)),
                 readiness,
                 List.of(),
                 List.of());

@@ -20,4 +20,12 @@ CREATE TABLE IF NOT EXISTS outbox_node_consumer (
   CONSTRAINT outbox_node_consumer_pk PRIMARY KEY (node, channel, consumer)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_bin;
 
+-- For the status: what has lately limited a consumer's throughput on the node, and how many of its consumer group's
+-- partitions the node holds. The partitions are null around a rebalance, and if the connector does not report them.
+-- MySQL has no ADD COLUMN IF NOT EXISTS.
+SET @add_columns = IF((SELECT MAX(version) FROM outbox_schema) = 9, 'ALTER TABLE outbox_report ADD COLUMN bottleneck varchar(30), ADD COLUMN partitions_held integer, ADD COLUMN partitions_total integer', 'DO 0');
+PREPARE add_columns FROM @add_columns;
+EXECUTE add_columns;
+DEALLOCATE PREPARE add_columns;
+
 INSERT INTO outbox_schema (version) SELECT 10 FROM outbox_schema HAVING MAX(version) = 9;

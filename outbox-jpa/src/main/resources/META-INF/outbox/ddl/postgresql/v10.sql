@@ -20,4 +20,8 @@ CREATE TABLE IF NOT EXISTS outbox_node_consumer (
   CONSTRAINT outbox_node_consumer_pk PRIMARY KEY (node, channel, consumer)
 );
 
+-- For the status: what has lately limited a consumer's throughput on the node, and how many of its consumer group's
+-- partitions the node holds. The partitions are null around a rebalance, and if the connector does not report them.
+ALTER TABLE outbox_report ADD COLUMN IF NOT EXISTS bottleneck varchar(30), ADD COLUMN IF NOT EXISTS partitions_held integer, ADD COLUMN IF NOT EXISTS partitions_total integer;
+
 INSERT INTO outbox_schema (version) SELECT 10 FROM outbox_schema HAVING MAX(version) = 9;

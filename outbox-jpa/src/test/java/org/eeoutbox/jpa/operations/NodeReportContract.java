@@ -15,10 +15,12 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.report.Bottleneck;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.DescribedConsumer.InboxUse;
 import org.eeoutbox.internal.report.DescribedConsumer.Source;
@@ -53,6 +55,7 @@ abstract class NodeReportContract extends CallJournalContract {
     @AfterEach
     void removeReports() throws SQLException {
         tables.execute("DELETE FROM outbox_report");
+        tables.execute("DELETE FROM outbox_node_consumer");
     }
 
     @Test
@@ -61,8 +64,18 @@ abstract class NodeReportContract extends CallJournalContract {
         ConsumerReport sick = new ConsumerReport(
                 "orders",
                 "billing",
-                new Intake(Reception.NOT_RECEIVING, 7L, Duration.ofHours(1), Duration.ofSeconds(3)),
-                new Calls(new LongCall("shop.Billing.on", Duration.ofSeconds(40), true), 2, true, false),
+                new Intake(
+                        Reception.NOT_RECEIVING,
+                        7L,
+                        Duration.ofHours(1),
+                        Duration.ofSeconds(3),
+                        new PartitionShare(0, 6)),
+                new Calls(
+                        new LongCall("shop.Billing.on", Duration.ofSeconds(40), true),
+                        2,
+                        true,
+                        false,
+                        Bottleneck.MAX_RATE),
                 new FailureSummary("SQLException", "22001"));
         NodeReport report = report("1@a", "kafka:it's", sick, consumer("mailer"));
         ReportWriter writer = writer();
@@ -171,6 +184,45 @@ abstract class NodeReportContract extends CallJournalContract {
         }
 
         assertThat(directory.read(Set.of(node.id()))).containsKey(node.id());
+    }
+
+    @Test
+    void partitionsAreForeignOnlyIfEveryNodeOfTheGroupHasReportedItsShare() throws SQLException {
+        member("shop", "billing", new PartitionShare(2, 6));
+        member("shop", "mailer", new PartitionShare(1, 6));
+        member("crm", "crm", new PartitionShare(6, 6));
+        assertThat(reports().foreignPartitions(BILLING)).contains(new PartitionShare(3, 6));
+        assertThat(reports().foreignPartitions("orders@crm")).isEmpty();
+
+        assertNoAlarmBeside("a node with the other partitions", member("shop", "billing", new PartitionShare(3, 6)));
+        assertNoAlarmBeside("a node in a rebalance", member("shop", "billing", null));
+        assertNoAlarmBeside("a release with other topics", member("shop-2", "billing", new PartitionShare(4, 7)));
+        ReportWriter older = writer();
+        older.write(report("older", "kafka:orders", consumer("audit")));
+        assertNoAlarmBeside("a node of release 10", older);
+    }
+
+    private void assertNoAlarmBeside(String node, ReportWriter writer) throws SQLException {
+        assertThat(reports().foreignPartitions(BILLING)).as(node).isEmpty();
+        writer.stopped();
+        assertThat(reports().foreignPartitions(BILLING))
+                .as("just after its stop")
+                .isEmpty();
+        tables.execute(LONG_AGO + " WHERE stopped = TRUE");
+        assertThat(reports().foreignPartitions(BILLING)).isPresent();
+    }
+
+    private ReportWriter member(String group, String consumer, PartitionShare share) {
+        Intake intake = new Intake(Reception.RECEIVING, 0L, Duration.ZERO, Duration.ZERO, share);
+        NodeReport report =
+                report("1@a", "kafka:orders", new ConsumerReport("orders", consumer, intake, Calls.NONE, null));
+        var described = new DescribedConsumer(
+                new Source("orders", group, true), consumer, new InboxUse(true, false), Set.of(), Set.of());
+        new JdbcNodeDirectory(schema.runner(ofRelay))
+                .describe(new NodeDescription(report.id(), "/shop", List.of(described)));
+        ReportWriter writer = writer();
+        writer.write(report);
+        return writer;
     }
 
     private static NodeDescription description() {

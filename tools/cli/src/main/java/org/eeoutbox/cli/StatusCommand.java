@@ -1,5 +1,7 @@
 package org.eeoutbox.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
@@ -10,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ParkingChannel;
@@ -17,13 +21,11 @@ import org.eeoutbox.internal.operations.ChannelCounts;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.operations.view.Cause;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
-import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.OutboxInspection;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -75,32 +77,28 @@ final class StatusCommand extends BaseCommand {
                     "BLOCKED",
                     "OLDEST PENDING",
                     "REASON"));
+            SortedMap<String, ChannelStatus> byName = new TreeMap<>();
+            overview.rows().forEach(each -> byName.put(each.status().name(), each.status()));
             overview.rows().stream()
-                    .map(each -> row(each, overview))
+                    .map(each -> row(each, byName))
                     .sorted(Comparator.comparing(row -> row.get(0)))
                     .forEach(rows::add);
             new TableReport(out()).table(rows);
-            overview.rows().forEach(this::suggestCommand);
+            overview.rows().forEach(this::suggestCommands);
         }
         pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
         gaps.print(out());
         return 0;
     }
 
-    private void suggestCommand(DiagnosedOverview.Row row) {
-        if (row.command() != null) {
-            String name = row.status().name();
-            String subject = ParkingChannel.parse(name)
-                    .map(parked -> parked.consumer() + " on " + parked.channel())
-                    .orElse(name);
-            EventInfo event = row.event();
-            String label = "If " + subject + " was removed";
-            if (event != null) {
-                label = "For " + subject + ", " + EventWords.title(event);
-            } else if (row.cause().equals(Cause.DESTINATIONS_DIFFER.code())) {
-                label = "For " + subject + ", once the wrong node has stopped";
-            }
-            tell(Texts.cell(label, LONGEST_CELL) + ": " + row.command() + tableOptions());
+    private void suggestCommands(DiagnosedOverview.Row row) {
+        String name = row.status().name();
+        String subject = ParkingChannel.parse(name)
+                .map(parked -> parked.consumer() + " on " + parked.channel())
+                .orElse(name);
+        for (DiagnosedOverview.Suggestion each : row.suggestions()) {
+            String detail = each.when() != null ? each.when() : EventWords.title(requireNonNull(row.event()));
+            tell(Texts.cell("For " + subject + ", " + detail, LONGEST_CELL) + ": " + each.command() + tableOptions());
         }
     }
 
@@ -115,14 +113,11 @@ final class StatusCommand extends BaseCommand {
     }
 
     /** A consumer's parked events stand under the channel that they came from, and count for it too, as in the console. */
-    private static List<String> row(DiagnosedOverview.Row row, DiagnosedOverview overview) {
+    private static List<String> row(DiagnosedOverview.Row row, SortedMap<String, ChannelStatus> all) {
         ChannelStatus channel = row.status();
-        ChannelCounts counts = ChannelCounts.of(
-                channel.name(),
-                overview.rows().stream()
-                        .map(DiagnosedOverview.Row::status)
-                        .filter(each -> each.equals(channel) || ParkingChannel.isOf(each.name(), channel.name()))
-                        .toList());
+        List<ChannelStatus> counted = new ArrayList<>(ParkingChannel.allOf(all, channel.name()));
+        counted.add(channel);
+        ChannelCounts counts = ChannelCounts.of(channel.name(), counted);
         Optional<ParkingChannel> parked = ParkingChannel.parse(channel.name());
         return Stream.of(
                         parked.map(ParkingChannel::channel).orElse(channel.name()),

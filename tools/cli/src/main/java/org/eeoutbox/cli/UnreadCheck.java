@@ -134,6 +134,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                                 Cause.DESTINATIONS_DIFFER,
                                 Cause.NOT_RUNNING,
                                 Cause.NOT_RECEIVING,
+                                Cause.GROUP_SHARED,
                                 Cause.STALLED,
                                 Cause.BROKER_BACKLOG)
                         .anyMatch(cause -> cause.code().equals(row.cause()));

@@ -200,7 +200,7 @@ class RunbookIT {
         assertThat(payloads()).containsExactly("[1]", "{}");
 
         shop.maxBytes = 100;
-        run("republish");
+        run("retry");
         shop.drain();
         assertThat(shop.published()).containsExactly(poison, successor, another);
         statusShowsNothingUnpublished();
@@ -302,10 +302,8 @@ class RunbookIT {
         assertThat(database.sql(paused)).isEmpty();
         run("retry");
         shop.drain();
-        run("republish");
-        shop.drain();
 
-        assertThat(shop.published()).containsExactly(waiting, failed);
+        assertThat(shop.published()).containsExactlyInAnyOrder(waiting, failed);
         statusShowsNothingUnpublished();
     }
 

@@ -199,9 +199,7 @@ class SickConsumerStatusTest {
     void aLateParkedEventsRowNamesNoCopy() throws SQLException {
         pending(BILLING, 1, 600);
 
-        assertThat(reason(BILLING))
-                .isEqualTo(
-                        "10 min behind. Check that the application runs. If it does, raise outbox.consumer.orders.concurrency.");
+        assertThat(reason(BILLING)).isEqualTo("10 min behind. Check that the application runs.");
     }
 
     @Test
@@ -209,10 +207,8 @@ class SickConsumerStatusTest {
         pending("orders", 4_616, 600);
         waiting("orders", 5, "retry", "TransactionalException", "Billing.charge: rolled back");
         waiting("orders", 600, "running", "running", "shop.Shipping.on has been running for 0 s.");
-        String advice = ". Raise outbox.consumer.orders.concurrency.";
-        assertThat(reason("orders"))
-                .as("by a node of release 8")
-                .isEqualTo("10 min behind: its consumers are not keeping up" + advice);
+        String advice = ". Unless it catches up, see 'Backlog' in the runbook.";
+        assertThat(reason("orders")).as("by a node of release 8").isEqualTo("10 min behind" + advice);
 
         sql.update("UPDATE outbox_waiting SET error = error || ?", " The consumer 'billing' takes the most time.");
         assertThat(reason("orders")).endsWith("'billing' takes the most time" + advice);

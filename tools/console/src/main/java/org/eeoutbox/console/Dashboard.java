@@ -92,10 +92,8 @@ record Dashboard(
      *
      * @param own its parked events; empty if it has never had any
      * @param registered whether a running node has it
-     * @param slow whether it is in a slow call on this node, which the tables do not show for a broker's message
      */
-    record Row(
-            String consumer, Optional<Channel> own, boolean registered, boolean slow, Optional<ConsumerPause> pause) {}
+    record Row(String consumer, Optional<Channel> own, boolean registered, Optional<ConsumerPause> pause) {}
 
     private static ChannelCounts sum(String name, List<Channel> channels) {
         return ChannelCounts.of(name, channels.stream().map(Channel::status).toList());
@@ -126,10 +124,7 @@ record Dashboard(
                 parked.ifPresent(counted::add);
                 boolean registered =
                         overview.consumers().getOrDefault(channel, List.of()).contains(consumer);
-                boolean slow = overview.slowCalls().stream()
-                        .anyMatch(call -> call.channel().equals(channel)
-                                && call.consumer().equals(consumer));
-                rows.add(new Row(consumer, parked, registered, slow, Optional.ofNullable(pauses.get(parking))));
+                rows.add(new Row(consumer, parked, registered, Optional.ofNullable(pauses.get(parking))));
             });
             Optional<ChannelCounts> counts = counted.isEmpty() ? Optional.empty() : Optional.of(sum(channel, counted));
             boolean stopped = own.isPresent() && own.get().status().state() == State.PAUSED;

@@ -22,7 +22,7 @@ class IncomingPageTest extends EmbeddedConsole {
         for (int i = 0; i < lags.length; i++) {
             partitions.put(new Partition("t", i), lags[i]);
         }
-        return new IncomingStatus(channel, State.RECEIVING, SINCE, "consumes", false, false, partitions, 0);
+        return new IncomingStatus(channel, State.RECEIVING, SINCE, "consumes", false, false, partitions, 0, 0);
     }
 
     @Test
@@ -44,7 +44,7 @@ class IncomingPageTest extends EmbeddedConsole {
     void aDisabledChannelAndALossGetNotices() {
         receive(
                 IncomingStatus.withoutEvidence(Tables.MARKUP, State.DISABLED, "It is off."),
-                new IncomingStatus("orders", State.NOT_RECEIVING, SINCE, Tables.MARKUP, false, false, Map.of(), 30));
+                new IncomingStatus("orders", State.NOT_RECEIVING, SINCE, Tables.MARKUP, false, false, Map.of(), 30, 0));
 
         Reply page = VIEWER.get("");
         assertThat(page.html().select(".notice").text())

@@ -38,6 +38,7 @@ class PhoneLayoutIT extends EmbeddedConsole {
                 false,
                 false,
                 Map.of(),
+                0,
                 0));
         browser.logIn(BASE, "operator", Client.PASSWORD);
         browser.toggle("refresh");

@@ -2,7 +2,7 @@ package org.eeoutbox.jpa.operations.view;
 
 import java.util.Locale;
 
-/** Why a row of the overview is as it is. The first cause that applies is the row's {@link Diagnosis}. */
+/** Why a row of the overview is as it is. {@link StatusRules} decides which cause applies. */
 public enum Cause {
     UNSERVED,
     PAUSED,
@@ -12,6 +12,7 @@ public enum Cause {
     CONSUMER_REMOVED,
     CONSUMER_STOPPED,
     NOT_RECEIVING,
+    GROUP_SHARED,
     CALLS_HANG,
     TABLES_FAIL,
     ORDER_GAP,
@@ -27,6 +28,7 @@ public enum Cause {
     QUARANTINED,
     NOT_ROLLED_OUT,
     RETRYING,
+    REPLAY_NEEDED,
     SEE_CHANNEL,
     SLOW_CALL,
     PAUSE_BYPASSED,

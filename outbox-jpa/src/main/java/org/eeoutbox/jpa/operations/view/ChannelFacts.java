@@ -2,11 +2,15 @@ package org.eeoutbox.jpa.operations.view;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.relay.CallReport;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
+import org.eeoutbox.jpa.store.report.WrongDestination;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unclaimed the state if no relay claims the channel: unserved, paused or external
  * @param oldest the event that has been ready for longest, which is {@code lag}
+ * @param toReplay the nodes with a wrong destination that run, or whose events the history still has
  */
 record ChannelFacts(
         String name,
@@ -29,12 +34,16 @@ record ChannelFacts(
         Duration lag,
         ChannelWaits waits,
         @Nullable Events quarantine,
-        ReportedFacts reported) {
+        ReportedFacts reported,
+        List<WrongDestination> toReplay) {
 
     static final String FIRST_CALL_FAILED = "first-call-failed";
 
     /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
     private static final Duration NOTICEABLE = Duration.ofSeconds(10);
+
+    /** The default of {@code slow-after}. */
+    private static final Duration SLOW = Duration.ofSeconds(5);
 
     record Counts(Count pending, Count waiting, Count quarantined, Count blocked) {}
 
@@ -45,28 +54,12 @@ record ChannelFacts(
             @Nullable String actor,
             @Nullable String reason) {}
 
-    State state() {
-        State stored = stateOfEvents();
-        return stored == State.OK ? reported.state() : stored;
+    boolean isLate() {
+        return lag.compareTo(OverviewQuery.MAX_LAG) > 0;
     }
 
-    /** The state by the channel's stored events and running calls alone. */
-    State stateOfEvents() {
-        if (unclaimed != null) {
-            return unclaimed;
-        }
-        if (lag.compareTo(OverviewQuery.MAX_LAG) > 0) {
-            return State.LAGGING;
-        }
-        boolean degraded = counts.quarantined().value() + counts.blocked().value() > 0
-                || callsHang()
-                || calls().stopped() != null
-                || waits.failing() != null
-                || failedByTables() != null
-                || waiting(RequestedWaits.CIRCUIT_OPEN) != null
-                || waiting(Failed.UNKNOWN_TYPE) != null
-                || waiting(Failed.WRONG_STORE) != null;
-        return degraded ? State.DEGRADED : State.OK;
+    boolean holdsEventsBack() {
+        return counts.quarantined().value() + counts.blocked().value() > 0;
     }
 
     @Nullable
@@ -84,7 +77,7 @@ record ChannelFacts(
     }
 
     boolean callsHang() {
-        return calls().hangs() || timingOut() != null || hasLateEventInLongCall();
+        return calls().hangs() || hasLateEventInLongCall();
     }
 
     /** The events that keep failing, if the one with the most attempts has exceeded the consumer's timeout. */
@@ -128,9 +121,9 @@ record ChannelFacts(
         return age().compareTo(NOTICEABLE) >= 0;
     }
 
-    /** Whether events are late and no failure explains that. Below a minute, any other trouble matters more. */
+    /** Whether events are late and no failure explains that. */
     boolean hasBacklog() {
-        if (oldest == null || lag.compareTo(NOTICEABLE) < 0 || stateOfEvents() == State.DEGRADED) {
+        if (oldest == null || lag.compareTo(NOTICEABLE) < 0) {
             return false;
         }
         String kind = oldest.failure().map(EventInfo.Failure::kind).orElse("");
@@ -138,5 +131,32 @@ record ChannelFacts(
         // The retries of a consumer that fails slowly are held back, and so become late.
         boolean heldBack = Copies.isCopy(name) && oldest.hasFailed() && waits.commonestFailure() != null;
         return !requested && !heldBack && waiting(FIRST_CALL_FAILED) == null;
+    }
+
+    /** Whether a backlog of less than a minute is the only trouble. Beside a slow call, it is too early to rule out a hang. */
+    boolean hasOnlyBacklog() {
+        return hasBacklog() && !holdsEventsBack() && calls().elapsed().compareTo(SLOW) < 0;
+    }
+
+    /** The events that wait on request. Until they are late, a quarantined event matters more. */
+    @Nullable
+    Events requestedWaits() {
+        return isLate() || quarantine == null ? waiting(Failed.RETRY_AFTER) : null;
+    }
+
+    /** The parked events that wait for a missing predecessor. Gaps in several aggregates open the circuit breaker. */
+    @Nullable
+    Events afterGap() {
+        Events events = waiting(RequestedWaits.CIRCUIT_OPEN);
+        if (events == null) {
+            events = waiting(OutboxOrderException.class.getSimpleName());
+        }
+        if (events == null && !isLate() && waits.failing() == null) {
+            events = quarantine;
+        }
+        if (events == null || !Copies.isCopy(name)) {
+            return null;
+        }
+        return ReleasedSentences.missingSequence(events.failure().error()).isPresent() ? events : null;
     }
 }

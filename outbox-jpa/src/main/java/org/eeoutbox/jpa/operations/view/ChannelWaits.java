@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.EventReader;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,14 @@ record ChannelWaits(
                 .filter(events -> isException(events.failure().kind()))
                 .max(Comparator.comparing(Events::count))
                 .orElse(byKind.get(ChannelFacts.FIRST_CALL_FAILED));
+    }
+
+    /** The number of events that wait after an exception, or for a circuit breaker. */
+    long failed() {
+        return byKind.entrySet().stream()
+                .filter(each -> isException(each.getKey()) || each.getKey().equals(RequestedWaits.CIRCUIT_OPEN))
+                .mapToLong(each -> each.getValue().count())
+                .sum();
     }
 
     static boolean isException(String kind) {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +29,12 @@ import org.eeoutbox.jpa.operations.view.ChannelFacts.Counts;
 import org.eeoutbox.jpa.operations.view.ChannelFacts.Pause;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.store.OptionalTables;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.copies.SubscriptionTable;
 import org.eeoutbox.jpa.store.report.NodeReports;
+import org.eeoutbox.jpa.store.report.WrongDestination;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -41,7 +44,7 @@ import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives each channel's state from its events and the nodes' reports. Never reads history.
+ * Reads each row's facts for {@link StatusRules}. Reads the history only after a node has had a wrong destination.
  *
  * @param stopped the channels that no relay claims because a consumer is paused
  * @param consumers those that nodes have reported
@@ -87,33 +90,43 @@ public record OverviewQuery(
                 names.addAll(row.stoppedChannels());
             }
         }
-        reports.consumers().stream().filter(this::needsOwnRow).forEach(names::add);
-        Map<String, ChannelFacts> facts = new TreeMap<>();
-        for (String name : names) {
-            facts.put(name, read(name, registered.get(name)));
-        }
         List<DiagnosedOverview.Row> rows = new ArrayList<>();
-        for (ChannelFacts own : facts.values()) {
-            rows.add(row(new Diagnosis(own, facts, consumers), busiest.get(own.name())));
+        StatusRow.Index all = index(names, registered);
+        for (ChannelFacts own : all.facts().values()) {
+            // A broker's consumer that does not park has a row only while it is in trouble.
+            if (names.contains(own.name()) || all.troubled().contains(own.name())) {
+                rows.add(row(new StatusRow(own, all), busiest.get(own.name())));
+            }
         }
         return new DiagnosedOverview(now, rows, reports.summaries());
     }
 
-    /** A broker's consumer that does not park has a row only while it is in trouble. */
-    private boolean needsOwnRow(String consumer) {
-        ReportedFacts facts = ReportedFacts.of(consumer, reports);
-        return reports.latest(consumer).orElseThrow().consumer().intake().reception() != Reception.LOCAL
-                && (facts.state() != State.OK
-                        || facts.calls().hangs()
-                        || facts.calls().stopped() != null);
+    private StatusRow.Index index(Set<String> names, Map<String, Registration> registered) throws SQLException {
+        StatusRow.Index all = new StatusRow.Index(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+        consumers.forEach(row -> all.subscriptions().put(row.subscription().ownChannel(), row));
+        for (String name : names) {
+            all.facts().put(name, read(name, registered.get(name)));
+        }
+        for (String name : reports.consumers()) {
+            if (!names.contains(name)
+                    && reports.latest(name).orElseThrow().consumer().intake().reception() != Reception.LOCAL) {
+                all.facts().put(name, read(name, null));
+            }
+        }
+        for (ChannelFacts own : all.facts().values()) {
+            if (StatusRules.judge(new StatusRow(own, all)).severity().isOwnTrouble()) {
+                all.troubled().add(own.name());
+            }
+        }
+        return all;
     }
 
-    private DiagnosedOverview.Row row(Diagnosis diagnosis, @Nullable String busiest) throws SQLException {
-        ChannelFacts own = diagnosis.own();
+    private DiagnosedOverview.Row row(StatusRow row, @Nullable String busiest) throws SQLException {
+        ChannelFacts own = row.own();
         Counts counts = own.counts();
-        Cause cause = diagnosis.cause();
-        DiagnosisText text = new DiagnosisText(diagnosis, cause, busiest);
-        Events events = diagnosis.events(cause);
+        StatusRules.Verdict verdict = StatusRules.judge(row);
+        StatusRule rule = verdict.rule();
+        Events events = rule.events().in(own);
         Events failing = own.waits().failing();
         String originalId = events != null && Copies.isCopy(own.name())
                 ? new EventReader(sql).headers(events.example().id()).get(ParkingChannel.ORIGINAL_ID)
@@ -121,19 +134,19 @@ public record OverviewQuery(
         return new DiagnosedOverview.Row(
                 new ChannelStatus(
                         own.name(),
-                        diagnosis.state(),
-                        text.reason(),
+                        verdict.severity().state,
+                        rule.advice().apply(new StatusAdvice(row, events, busiest)),
                         counts.pending(),
                         counts.waiting(),
                         counts.quarantined(),
                         counts.blocked(),
                         Optional.ofNullable(own.oldest()),
                         own.lag()),
-                diagnosis.shownState(),
-                own.state() != own.stateOfEvents(),
-                cause.code(),
+                verdict.shownState(),
+                verdict.severity().isReported(),
+                rule.cause().code(),
                 events == null ? null : events.example(),
-                text.command(originalId),
+                rule.commands().apply(new StatusCommands(row, events, originalId)),
                 failing == null
                         ? null
                         : new Failing(
@@ -183,7 +196,18 @@ public record OverviewQuery(
                 lag,
                 waits,
                 quarantine,
-                ReportedFacts.of(channel, reports));
+                ReportedFacts.of(channel, reports),
+                toReplay(channel));
+    }
+
+    private List<WrongDestination> toReplay(String channel) throws SQLException {
+        List<WrongDestination> found = new ArrayList<>();
+        for (WrongDestination each : reports.wrongDestinations(channel)) {
+            if (each.node().isRunning(now) || OptionalTables.unlessDenied(sql, each::isInHistory, false)) {
+                found.add(each);
+            }
+        }
+        return found;
     }
 
     private @Nullable Events quarantine(String channel, Count count) throws SQLException {

@@ -3,25 +3,28 @@ package org.eeoutbox.jpa.operations.view;
 import static java.util.Objects.requireNonNullElse;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.relay.CallReport;
+import org.eeoutbox.internal.report.Bottleneck;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.store.report.NodeReports;
 import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
 import org.eeoutbox.jpa.store.report.ReportedNode;
-import org.eeoutbox.operations.ChannelStatus.State;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,57 +34,54 @@ import org.jspecify.annotations.Nullable;
  * @param running a consumer's reports from running nodes; for a channel, those of the local consumers that can delay it
  * @param missing a consumer's last report, if it is known that no node runs it
  * @param complete whether nodes report here, and each running one that consumes the channel does
+ * @param foreignPartitions those that a consumer's group has given to a member outside these nodes
+ * @param ofChannel the reports of all running consumers of the row's channel
  */
 record ReportedFacts(
         Map<String, ReportedNode> destinations,
         List<OnNode> running,
         @Nullable OnNode missing,
-        boolean complete) {
+        boolean complete,
+        @Nullable PartitionShare foreignPartitions,
+        List<OnNode> ofChannel) {
 
     static ReportedFacts of(String name, NodeReports reports) {
         OnNode latest = reports.latest(name).orElse(null);
         if (latest == null) {
-            return ofChannel(name, reports);
+            return withoutConsumer(name, reports);
         }
-        boolean complete = !reports.hasUnreported(latest.consumer().channel());
+        String channel = latest.consumer().channel();
+        boolean complete = !reports.hasUnreported(channel);
         return new ReportedFacts(
                 Map.of(),
                 reports.runningWith(name),
                 complete ? reports.lastOfMissing(name).orElse(null) : null,
-                complete);
+                complete,
+                complete ? reports.foreignPartitions(name).orElse(null) : null,
+                reports.consuming(channel));
     }
 
-    private static ReportedFacts ofChannel(String channel, NodeReports reports) {
+    private static ReportedFacts withoutConsumer(String name, NodeReports reports) {
         Map<String, ReportedNode> destinations = new TreeMap<>();
-        List<OnNode> local = new ArrayList<>();
-        for (ReportedNode node : reports.running()) {
-            String destination = node.report().destinations().get(channel);
-            if (destination != null) {
-                destinations.putIfAbsent(destination, node);
-            }
-            for (ConsumerReport each : node.report().consumers()) {
-                if (each.channel().equals(channel)
-                        && each.intake().reception() == Reception.LOCAL
-                        && !each.calls().diverted()) {
-                    local.add(new OnNode(node, each));
-                }
-            }
-        }
-        String consumed =
-                ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
-        return new ReportedFacts(
-                destinations, local, null, !reports.running().isEmpty() && !reports.hasUnreported(consumed));
+        reports.publishing(name).forEach(node -> destinations.putIfAbsent(node.destinationOf(name), node));
+        List<OnNode> local = reports.consuming(name).stream()
+                .filter(each -> each.consumer().intake().reception() == Reception.LOCAL
+                        && !each.consumer().calls().diverted())
+                .toList();
+        String channel = ParkingChannel.parse(name).map(ParkingChannel::channel).orElse(name);
+        boolean complete = !reports.running().isEmpty() && !reports.hasUnreported(channel);
+        return new ReportedFacts(destinations, local, null, complete, null, reports.consuming(channel));
     }
 
-    /** The row's state if its events show nothing wrong. */
-    State state() {
-        if (missing != null) {
-            return State.UNSERVED;
-        }
-        if (destinations.size() > 1 || notReceiving().isPresent() || isStalled()) {
-            return State.DEGRADED;
-        }
-        return isBehind() ? State.LAGGING : State.OK;
+    boolean destinationsDiffer() {
+        return destinations.size() > 1;
+    }
+
+    Bottleneck bottleneck() {
+        return consumers()
+                .map(each -> each.calls().bottleneck())
+                .min(Comparator.naturalOrder())
+                .orElse(Bottleneck.UNKNOWN);
     }
 
     /** Whether a consumer seems to have been removed: it is not expected any more, and no running node has it. */
@@ -133,11 +133,12 @@ record ReportedFacts(
 
     /** The consumer that takes the most time on a node of this row, among all of the same channel. */
     Optional<String> busiest() {
-        return running.stream()
-                .flatMap(own -> own.node().report().consumers().stream()
-                        .filter(each -> each.calls().busiest()
-                                && each.channel().equals(own.consumer().channel())))
-                .map(ConsumerReport::consumer)
+        Set<UUID> nodes =
+                running.stream().map(each -> each.node().report().id()).collect(Collectors.toSet());
+        return ofChannel.stream()
+                .filter(each -> each.consumer().calls().busiest()
+                        && nodes.contains(each.node().report().id()))
+                .map(each -> each.consumer().consumer())
                 .findFirst();
     }
 

@@ -79,7 +79,7 @@ public final class JdbcReportWriter implements ReportWriter {
         if (now - cleanupAt >= 0) {
             cleanupAt = now + CLEANUP_INTERVAL.toNanos();
             runner.commit(sql -> {
-                table(sql).remove(table(sql).read().obsolete());
+                table(sql).removeObsolete();
                 return true;
             });
         }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
-import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
@@ -44,6 +46,14 @@ public final class NodeReports {
     /** By the consumer's own channel, such as {@code orders@billing}. */
     private final Map<String, List<OnNode>> consumers = new TreeMap<>();
 
+    private final Map<String, List<OnNode>> runningByChannel = new HashMap<>();
+    private final Map<String, List<ReportedNode>> publishersByChannel = new HashMap<>();
+    private final Set<String> unreportedChannels = new HashSet<>();
+    private final ReaderGroups groups;
+
+    /** The results of {@link #continues} by the two nodes' ids, since a node may have a thousand consumers. */
+    private final Map<List<UUID>, Boolean> continuations = new ConcurrentHashMap<>();
+
     NodeReports(
             Instant now,
             List<ReportedNode> nodes,
@@ -53,17 +63,56 @@ public final class NodeReports {
         this.now = now;
         this.nodes = nodes;
         this.unreported = unreported;
+        unreported.forEach(node -> unreportedChannels.addAll(node.channels()));
+        List<OnNode> all = new ArrayList<>();
         for (ReportedNode node : nodes) {
-            for (ConsumerReport each : node.report().consumers()) {
-                consumers
-                        .computeIfAbsent(each.ownChannel(), name -> new ArrayList<>())
-                        .add(new OnNode(node, each));
+            node.report().destinations().keySet().forEach(channel -> add(publishersByChannel, channel, node));
+            node.report().consumers().forEach(each -> all.add(new OnNode(node, each)));
+        }
+        for (OnNode each : all) {
+            add(consumers, each.consumer().ownChannel(), each);
+            if (each.node().isRunning(now)) {
+                add(runningByChannel, each.consumer().channel(), each);
             }
         }
+        groups = new ReaderGroups(now, descriptions.values(), all);
+    }
+
+    private static <T> void add(Map<String, List<T>> index, String key, T value) {
+        index.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
     }
 
     public List<ReportedNode> running() {
         return nodes.stream().filter(node -> node.isRunning(now)).toList();
+    }
+
+    /** The running nodes that publish a channel, in the order of their starts. */
+    public List<ReportedNode> publishing(String channel) {
+        return publishersByChannel.getOrDefault(channel, List.of()).stream()
+                .filter(node -> node.isRunning(now))
+                .toList();
+    }
+
+    /** The reports of all of a channel's consumers from the nodes that run. */
+    public List<OnNode> consuming(String channel) {
+        return Collections.unmodifiableList(runningByChannel.getOrDefault(channel, List.of()));
+    }
+
+    /** The nodes that have published a channel to a wrong destination, in the order of their starts. */
+    public List<WrongDestination> wrongDestinations(String channel) {
+        List<ReportedNode> publishers = publishersByChannel.get(channel);
+        return publishers == null ? List.of() : WrongDestination.among(publishers, channel, now);
+    }
+
+    List<WrongDestination> wrongDestinations() {
+        return publishersByChannel.keySet().stream()
+                .flatMap(channel -> wrongDestinations(channel).stream())
+                .toList();
+    }
+
+    /** The partitions of a consumer's group that none of the reporting nodes holds. */
+    public Optional<PartitionShare> foreignPartitions(String ownChannel) {
+        return groups.foreignPartitions(consumers.getOrDefault(ownChannel, List.of()));
     }
 
     /** The own channels of all reported consumers. */
@@ -88,7 +137,7 @@ public final class NodeReports {
 
     /** Whether a running node consumes the channel without reporting on it. */
     public boolean hasUnreported(String channel) {
-        return unreported.stream().anyMatch(node -> node.channels().contains(channel));
+        return unreportedChannels.contains(channel);
     }
 
     /** A consumer's last report, if all its reporting nodes are gone and no release of its application has removed it. */
@@ -116,28 +165,37 @@ public final class NodeReports {
         if (before == null || after == null) {
             return hasTakenOver(node.report(), last);
         }
-        boolean later = after.describedAt().isAfter(before.describedAt());
-        return after.node().application().equals(before.node().application())
-                && before.node().consumers().stream()
-                        .map(DescribedConsumer::source)
-                        .filter(source ->
-                                later || source.channel().equals(last.consumer().channel()))
-                        .anyMatch(source -> !after.node().competingFor(source).isEmpty());
+        if (!after.node().application().equals(before.node().application())) {
+            return false;
+        }
+        Predicate<ConsumerReport> competes =
+                each -> groups.compete(before.node().id(), after.node().id(), each.channel());
+        return competes.test(last.consumer())
+                || (after.describedAt().isAfter(before.describedAt()) && continues(node.report(), last, competes));
     }
 
     /**
      * Decides for nodes without a description, as before schema version 10, by whether one has the other's remaining consumers
      * or its local channel. Publishing a broker's channel is not enough, since its producer may share the tables.
      */
-    private static boolean hasTakenOver(NodeReport node, OnNode last) {
+    private boolean hasTakenOver(NodeReport node, OnNode last) {
         if (last.consumer().intake().reception() == Reception.LOCAL
                 && node.destinations().containsKey(last.consumer().channel())) {
             return true;
         }
-        Set<String> before = last.node().report().consumers().stream()
-                .map(ConsumerReport::ownChannel)
-                .collect(Collectors.toSet());
-        return node.consumers().stream().anyMatch(each -> before.contains(each.ownChannel()));
+        return continues(
+                node,
+                last,
+                each -> reportsOf(each.ownChannel())
+                        .anyMatch(other -> other.node().report().id().equals(node.id())));
+    }
+
+    /** Whether a node continues the work of any consumer of another node. The test must be the same for the same two nodes. */
+    private boolean continues(NodeReport node, OnNode last, Predicate<ConsumerReport> test) {
+        NodeReport before = last.node().report();
+        return continuations.computeIfAbsent(
+                List.of(node.id(), before.id()),
+                ids -> before.consumers().stream().anyMatch(test));
     }
 
     /** The nodes that have been gone for a while, and are no missing consumer's last one. */

@@ -13,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.report.Bottleneck;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
+import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
@@ -26,10 +29,12 @@ import org.eeoutbox.internal.report.ReportWriter.Conflict;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.Texts;
+import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
 
-/** The statements on outbox_report, whose columns v9.sql explains. */
+/** The statements on outbox_report, whose columns v9.sql and v10.sql explain. */
 public record ReportTable(Sql sql) {
 
     public static final int SCHEMA_VERSION = 9;
@@ -41,6 +46,9 @@ public record ReportTable(Sql sql) {
     private static final String CONSUMER_COLUMNS =
             "reception, lag_records, lag_seconds, retry_seconds, call_method, call_seconds,"
                     + " call_expected, stopping_calls, busiest, diverted, failure_class, failure_sql_state";
+    private static final String COLUMNS_OF_TEN = ", bottleneck, partitions_held, partitions_total";
+    private static final String NULLS_BEFORE_TEN =
+            ", NULL AS bottleneck, NULL AS partitions_held, NULL AS partitions_total";
 
     /** Replaces a node's rows in the caller's transaction, and returns their number. Leaves out names that do not fit. */
     int replace(NodeReport report, Instant startedAt) throws SQLException {
@@ -48,27 +56,28 @@ public record ReportTable(Sql sql) {
         for (Map.Entry<String, String> each : report.destinations().entrySet()) {
             channels.add(new Object[] {each.getKey(), "", text(each.getValue())});
         }
+        boolean hasTen = Migrations.has(sql, DescriptionTable.SCHEMA_VERSION);
         List<Object[]> consumers = new ArrayList<>();
         for (ConsumerReport each : report.consumers()) {
             if (each.channel().length() <= OutboxMessage.MAX_CHANNEL
                     && each.consumer().length() <= MAX_TEXT) {
-                consumers.add(values(each).toArray());
+                consumers.add(values(each, hasTen).toArray());
             }
         }
         Fragment node =
                 Fragment.of("(?, ?, ?, ?, CURRENT_TIMESTAMP, ", report.id(), text(report.name()), startedAt, false);
         remove(List.of(report.id()));
         insert(node, "destination", channels);
-        insert(node, CONSUMER_COLUMNS, consumers);
+        insert(node, CONSUMER_COLUMNS + (hasTen ? COLUMNS_OF_TEN : ""), consumers);
         return channels.size() + consumers.size();
     }
 
-    private List<@Nullable Object> values(ConsumerReport report) throws SQLException {
+    private List<@Nullable Object> values(ConsumerReport report, boolean hasTen) throws SQLException {
         Intake intake = report.intake();
         Calls calls = report.calls();
         LongCall call = calls.longest();
         FailureSummary failure = report.failure();
-        return Arrays.<@Nullable Object>asList(
+        List<@Nullable Object> values = new ArrayList<@Nullable Object>(Arrays.<@Nullable Object>asList(
                 report.channel(),
                 report.consumer(),
                 intake.reception().code(),
@@ -82,7 +91,14 @@ public record ReportTable(Sql sql) {
                 calls.busiest(),
                 calls.diverted(),
                 failure == null ? null : text(failure.exception()),
-                failure == null ? null : failure.sqlState());
+                failure == null ? null : failure.sqlState()));
+        if (hasTen) {
+            PartitionShare share = intake.partitions();
+            values.add(calls.bottleneck().name());
+            values.add(share == null ? null : share.held());
+            values.add(share == null ? null : share.total());
+        }
+        return values;
     }
 
     private String text(String text) throws SQLException {
@@ -105,7 +121,39 @@ public record ReportTable(Sql sql) {
                 "UPDATE outbox_report SET seen_at = CURRENT_TIMESTAMP, stopped = ? WHERE node = ?", stopped, node);
     }
 
-    void remove(List<UUID> nodes) throws SQLException {
+    /** Removes the reports of nodes that are long gone, except for the destinations that show a {@link WrongDestination}. */
+    void removeObsolete() throws SQLException {
+        NodeReports reports = read();
+        List<UUID> obsolete = new ArrayList<>(reports.obsolete());
+        for (WrongDestination wrong : reports.wrongDestinations()) {
+            List<UUID> evidence = Stream.of(wrong.node(), wrong.predecessor())
+                    .map(node -> node.report().id())
+                    .filter(obsolete::contains)
+                    .toList();
+            if (!evidence.isEmpty() && wrong.isInHistory(sql)) {
+                obsolete.removeAll(evidence);
+                sql.update(Fragment.of("DELETE FROM outbox_report WHERE destination IS NULL")
+                        .and(Fragment.in("node", evidence)));
+            }
+        }
+        remove(obsolete);
+    }
+
+    /** Forgets the wrong destinations whose events a replay has sent again, and returns their number. */
+    public int replayed(NodeReports reports, EventCriteria criteria, Instant start) throws SQLException {
+        int rows = 0;
+        for (WrongDestination wrong : reports.wrongDestinations()) {
+            if (wrong.isCoveredBy(criteria, start)) {
+                rows += sql.update(
+                        "DELETE FROM outbox_report WHERE node = ? AND channel = ? AND consumer = ''",
+                        wrong.node().report().id(),
+                        wrong.channel());
+            }
+        }
+        return rows;
+    }
+
+    private void remove(List<UUID> nodes) throws SQLException {
         for (List<UUID> chunk : Chunks.of(nodes, ROWS_PER_STATEMENT)) {
             sql.update(Fragment.of("DELETE FROM outbox_report").where(Fragment.in("node", chunk)));
         }
@@ -134,6 +182,7 @@ public record ReportTable(Sql sql) {
         sql.forEach(
                 row -> add(row, nodes),
                 "SELECT " + NODE_COLUMNS + CONSUMER_COLUMNS
+                        + (Migrations.has(sql, DescriptionTable.SCHEMA_VERSION) ? COLUMNS_OF_TEN : NULLS_BEFORE_TEN)
                         + ", destination FROM outbox_report ORDER BY started_at, channel, consumer");
         List<NodeReports.Unreported> others = new ArrayList<>(sql.list(
                 row -> new NodeReports.Unreported(
@@ -179,6 +228,7 @@ public record ReportTable(Sql sql) {
         LongCall call = method == null
                 ? null
                 : new LongCall(method, seconds(row, "call_seconds"), row.getBoolean("call_expected"));
+        int total = row.getInt("partitions_total");
         return new ConsumerReport(
                 row.getString("channel"),
                 row.getString("consumer"),
@@ -186,8 +236,14 @@ public record ReportTable(Sql sql) {
                         Reception.of(row.getString("reception")),
                         records,
                         seconds(row, "lag_seconds"),
-                        seconds(row, "retry_seconds")),
-                new Calls(call, row.getInt("stopping_calls"), row.getBoolean("busiest"), row.getBoolean("diverted")),
+                        seconds(row, "retry_seconds"),
+                        total == 0 ? null : new PartitionShare(row.getInt("partitions_held"), total)),
+                new Calls(
+                        call,
+                        row.getInt("stopping_calls"),
+                        row.getBoolean("busiest"),
+                        row.getBoolean("diverted"),
+                        Bottleneck.of(row.getString("bottleneck"))),
                 exception == null ? null : new FailureSummary(exception, row.getString("failure_sql_state")));
     }
 

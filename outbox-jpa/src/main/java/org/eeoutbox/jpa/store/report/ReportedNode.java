@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.store.report;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import org.eeoutbox.internal.report.NodeReport;
 
@@ -8,5 +10,10 @@ public record ReportedNode(NodeReport report, Instant startedAt, Instant seenAt,
 
     public boolean isRunning(Instant now) {
         return !stopped && seenAt.isAfter(now.minus(NodeReport.VALIDITY));
+    }
+
+    /** Where the node publishes one of its channels. */
+    public String destinationOf(String channel) {
+        return requireNonNull(report.destinations().get(channel));
     }
 }

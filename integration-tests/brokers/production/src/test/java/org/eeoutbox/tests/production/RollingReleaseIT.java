@@ -192,11 +192,9 @@ class RollingReleaseIT {
                         "status",
                         "--url",
                         "postgres://postgres:postgres@127.0.0.1:" + postgres.port() + "/shop"));
-        // A broker's consumer that no node reports is listed as unknown for a while.
-        String removed = "orders +mailer +unknown .*there is nothing to do.*";
         assertThat(status.lines().filter(line -> line.matches("(orders|invoices).*")))
                 .isNotEmpty()
-                .allMatch(line -> line.matches(".*\\sok\\b.*") || line.matches(removed));
+                .allMatch(line -> line.matches(".*\\sok\\b.*"));
         assertThat(status).doesNotContain("outboxctl ");
     }
 }

@@ -159,7 +159,7 @@ final class BrokerIncidents {
     }
 
     /** A record that was sent an hour ago. */
-    private static Envelope record(int order) {
+    static Envelope record(int order) {
         String sentAt = Long.toString(Instant.now().minusSeconds(3_600).toEpochMilli());
         return new Envelope(
                 new RecordMetadata(

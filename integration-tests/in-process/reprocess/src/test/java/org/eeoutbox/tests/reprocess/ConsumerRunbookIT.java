@@ -155,7 +155,7 @@ class ConsumerRunbookIT extends Releases {
         run("retry", id);
         awaitRows("effect WHERE name LIKE 'billing %'", 2);
         fixBilling();
-        run("republish");
+        run("retry");
         verifyBilled("billing 2", "billing 3", "billing -2");
         assertThat(effects("shipping")).hasSize(3);
     }
@@ -222,8 +222,7 @@ class ConsumerRunbookIT extends Releases {
         fixBilling();
         run("resume");
         run("retry");
-        awaitDrained();
-        run("republish");
+
         verifyBilled("billing 503", "billing -2");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eeoutbox.internal.config.Setting;
@@ -12,6 +13,8 @@ import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.operations.EventCriteria;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,7 @@ abstract class NodeReportsContract extends Releases {
         stop(old);
 
         assertNoAlarm();
+        assertThat(row(MAILER).shownState()).isEqualTo("ok");
         assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("running", "stopped");
         stop(next);
         assertThat(row(BILLING).cause()).isEqualTo("not-running");
@@ -210,6 +214,70 @@ abstract class NodeReportsContract extends Releases {
 
         assertThat(row(BILLING).status().state()).isEqualTo(State.OK);
         assertThat(row(MAILER).cause()).isEqualTo("not-running");
+    }
+
+    @Test
+    void theReplayOfAWrongNodesEventsIsAdvisedUntilItHasRun() throws Exception {
+        stop(losingAnEventToALaptop());
+        database.execute(
+                "UPDATE outbox_report SET started_at = started_at - INTERVAL '20' MINUTE, seen_at = seen_at - INTERVAL '20' MINUTE",
+                "UPDATE outbox_published SET published_at = published_at - INTERVAL '20' MINUTE");
+        // Its first report removes those of the nodes that are long gone.
+        Release restarted = reporting(Placed.class, Billing.class);
+        OutboxOperations operations = new OperationsDatabase(database.operator, database.schema).as("olga");
+        EventCriteria all = EventCriteria.in(EventState.PUBLISHED).between(Instant.MIN, Instant.MAX);
+        operations.replay(all, Deployed.WHY.asDryRun(), progress -> {});
+        for (EventCriteria part :
+                List.of(all.type("other"), all.channel("sales"), all.between(Instant.now(), Instant.MAX))) {
+            operations.replay(part, Deployed.WHY, progress -> {});
+        }
+        assertThat(row("orders").cause()).isEqualTo("replay-needed");
+        assertThat(row("orders").shownState()).isEqualTo("degraded");
+
+        paste(row("orders").suggestions().get(0).command().replace("--dry-run", "--yes"));
+
+        assertThat(effects("billing")).containsExactly("billing 1");
+        assertThat(restarted.node().sentToBroker).hasSize(1);
+        assertThat(row("orders").cause()).isEqualTo("none");
+    }
+
+    @Test
+    void noReplayIsAdvisedOnceTheHistoryHasExpired() throws SQLException {
+        losingAnEventToALaptop();
+        assertThat(row("orders").cause()).isEqualTo("replay-needed");
+
+        database.execute("DELETE FROM outbox_published");
+
+        assertThat(row("orders").cause()).isEqualTo("none");
+    }
+
+    @Test
+    void aFinishedMoveToABrokerNeedsNoReplay() throws SQLException {
+        Release old = withoutConnector();
+        assertDelivers(old);
+        reporting(Placed.class, Billing.class);
+
+        stop(old);
+
+        assertThat(row("orders").cause()).isEqualTo("none");
+    }
+
+    /** Returns the sound node. The laptop has stopped. */
+    private Release losingAnEventToALaptop() {
+        Release server = reporting(Placed.class, Billing.class);
+        server.node().stopHeartbeats();
+        Release laptop = withoutConnector();
+        laptop.fire(List.of(new Placed("1")));
+        awaitDrained();
+        stop(laptop);
+        return server;
+    }
+
+    private Release withoutConnector() {
+        settings.keySet().removeIf(key -> key.startsWith("mp.messaging."));
+        Release release = reporting(Placed.class, Billing.class);
+        configure();
+        return release;
     }
 
     private Release reporting(Class<?>... beans) {

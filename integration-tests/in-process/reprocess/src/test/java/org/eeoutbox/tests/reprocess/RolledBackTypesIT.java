@@ -109,6 +109,24 @@ class RolledBackTypesIT extends Releases {
     }
 
     @Test
+    void theStatusPrintsTheDiscardForATypeThatWillNotReturn() throws Exception {
+        Release next = deployNew();
+        next.fire(List.of(message("order.refunded", "o1")
+                .unordered()
+                .availableAt(Instant.now().plus(Duration.ofDays(30)))
+                .build()));
+        stop(next);
+        letAMonthPass();
+        deployOld();
+        awaitUnknown(1);
+
+        paste(row("orders@billing").suggestions().get(1).command().replace("--dry-run", "--yes"));
+
+        assertThat(copies()).containsExactly("orders@Refunds");
+        assertThat(row("orders@billing").cause()).isEqualTo("none");
+    }
+
+    @Test
     void scheduledEventsWaitForTheReturnOfARelease() throws SQLException {
         stop(deployNew());
         Release next = deployNew();

@@ -265,7 +265,7 @@ abstract class RollingReleaseContract extends Releases {
         database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
 
         assertThat(row("orders@mailer").cause()).isEqualTo("consumer-removed");
-        paste(row("orders@mailer").command().replace("--dry-run", "--yes"));
+        paste(row("orders@mailer").suggestions().get(0).command().replace("--dry-run", "--yes"));
         assertSteps("ledger", 1, 3, 5);
         assertNothingToDo(server);
         assertThat(logged("OUTBOX-369")).first().asString().contains("order.paid", "'ledger'");

@@ -1,6 +1,5 @@
 package org.eeoutbox.tests.reprocess;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -148,7 +147,7 @@ class StatusAdviceIT extends Releases {
                         BILLING,
                         broker::stopTheService,
                         "or forget a removed consumer",
-                        () -> paste(requireNonNull(shown.command()).replace(" --dry-run", ""))),
+                        () -> paste(shown.suggestions().get(0).command().replace(" --dry-run", ""))),
                 incident(
                         Cause.NOT_RECEIVING,
                         BILLING,
@@ -227,6 +226,12 @@ class StatusAdviceIT extends Releases {
                         this::quarantine,
                         "Fix the cause and retry it",
                         this::restoreAndRepublish),
+                incident(
+                        Cause.QUARANTINED,
+                        BILLING,
+                        this::failInTwoWays,
+                        "1 event is quarantined",
+                        this::restoreAndRetryAll),
                 incident(
                         Cause.NOT_ROLLED_OUT,
                         ORDERS,
@@ -328,11 +333,20 @@ class StatusAdviceIT extends Releases {
         }
     }
 
-    /** WrongStoreIT follows the advice for a wrong store. No release writes a newer format yet, and the other three advise nothing. */
+    /**
+     * WrongStoreIT, SharedGroupIT and NodeReportsContract follow the advice for the first three. No release writes a newer format yet,
+     * and the other three advise nothing.
+     */
     @Test
     void theTableHasEveryCause() {
-        Set<Cause> covered =
-                EnumSet.of(Cause.WRONG_STORE, Cause.NEWER_FORMAT, Cause.EXTERNAL, Cause.PAUSE_BYPASSED, Cause.NONE);
+        Set<Cause> covered = EnumSet.of(
+                Cause.WRONG_STORE,
+                Cause.GROUP_SHARED,
+                Cause.REPLAY_NEEDED,
+                Cause.NEWER_FORMAT,
+                Cause.EXTERNAL,
+                Cause.PAUSE_BYPASSED,
+                Cause.NONE);
         incidents().forEach(incident -> covered.add((Cause) incident.get()[0]));
 
         assertThat(covered).containsExactly(Cause.values());
@@ -550,7 +564,7 @@ class StatusAdviceIT extends Releases {
     }
 
     private String confirmed() {
-        return requireNonNull(shown.command()).replace("--dry-run", "--yes");
+        return shown.suggestions().get(0).command().replace("--dry-run", "--yes");
     }
 
     private void removeWithAParkedEvent() throws SQLException {
@@ -589,7 +603,7 @@ class StatusAdviceIT extends Releases {
     }
 
     private void repairAndRepublish() throws Exception {
-        paste(requireNonNull(shown.command()));
+        paste(shown.suggestions().get(0).command());
         repair();
         retryShownEvent();
     }
@@ -630,6 +644,24 @@ class StatusAdviceIT extends Releases {
         fail(1, new PermanentFailureException("no such product"));
     }
 
+    private void failInTwoWays() {
+        failWithLongDelay();
+        eventually()
+                .until(() -> !database.strings("SELECT id FROM outbox_waiting WHERE attempts > 0")
+                        .isEmpty());
+        Shop.billing = event -> {
+            throw new PermanentFailureException("no such product");
+        };
+        release.fire(List.of(new Shop.Placed("other", 1)));
+    }
+
+    private void restoreAndRetryAll() throws Exception {
+        restoreService();
+        String retry = shown.suggestions().get(1).command();
+        assertThat(paste("outboxctl status")).contains("For billing on orders, once the cause is fixed: " + retry);
+        paste(retry.replace("--dry-run", "--yes"));
+    }
+
     private void restoreAndRetry() throws Exception {
         restoreService();
         paste("outboxctl retry --consumer billing --reason OPS-17");
@@ -643,12 +675,12 @@ class StatusAdviceIT extends Releases {
                 .containsPattern("orders +degraded +0 +0 +1 +1 ")
                 .contains("order.placed of order 0: outboxctl show " + logged + " --consumer billing")
                 .doesNotContain(shown.event().id().toString());
-        assertThat(paste(shown.command())).contains("no such product");
+        assertThat(paste(shown.suggestions().get(0).command())).contains("no such product");
         retryShownEvent();
     }
 
     private void retryShownEvent() throws Exception {
-        paste("outboxctl retry " + requireNonNull(shown.command()).split(" ", -1)[2] + " --reason OPS-17");
+        paste("outboxctl retry " + shown.suggestions().get(0).command().split(" ", -1)[2] + " --reason OPS-17");
     }
 
     private void fireUnknownType() {
