@@ -68,8 +68,7 @@ final class PeriodicStatements {
     /** Prints the table, and returns a sentence for each statement that grows faster than its subject. */
     static List<String> measure(Postgres postgres, int rounds) throws SQLException {
         List<String> complaints = new ArrayList<>();
-        System.out.println("| size | statement | ms | at ten times the size, ms | ratio |");
-        System.out.println("|---|---|---|---|---|");
+        printHeader();
         for (Subject subject : SUBJECTS) {
             try (ScaleTables usual = new ScaleTables(postgres, "usual");
                     ScaleTables large = new ScaleTables(postgres, "large")) {
@@ -120,8 +119,13 @@ final class PeriodicStatements {
         store.claim(shard, LIMITS).orElseThrow().close();
     }
 
+    static void printHeader() {
+        System.out.println("| size | statement | ms | at ten times the size, ms | ratio |");
+        System.out.println("|---|---|---|---|---|");
+    }
+
     /** Prints a row, and returns the median of the rounds' ratios. */
-    private static double compare(String row, Runnable usual, Runnable large, int rounds) {
+    static double compare(String row, Runnable usual, Runnable large, int rounds) {
         medianMillis(usual, WARM_UP);
         medianMillis(large, WARM_UP);
         List<Double> few = new ArrayList<>();

@@ -81,6 +81,7 @@ final class ScaleBenchmark implements AutoCloseable {
                 System.out.println();
                 switch (table) {
                     case "statements" -> complaints.addAll(PeriodicStatements.measure(postgres, rounds));
+                    case "status" -> complaints.addAll(StatusGrowth.measure(postgres, rounds));
                     case "scheduled" -> complaints.addAll(new ScheduledDrain(postgres, producer).measure());
                     case "isolation" -> isolation(postgres, producer, rounds);
                     default -> throw new IllegalArgumentException("No such table: " + table);

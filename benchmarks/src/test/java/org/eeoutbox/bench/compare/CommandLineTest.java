@@ -58,7 +58,7 @@ class CommandLineTest {
     void rejectsOptionsThatConsumersDoesNotHave() throws Exception {
         assertThat(refusal("consumers", "--tables", "drain")).contains("local,kafka,heap", "'drain'");
         assertThat(refusal("consumers", "--millis", "5")).contains("an option of capture");
-        assertThat(refusal("scale", "--tables", "local")).contains("statements,scheduled,isolation", "'local'");
+        assertThat(refusal("scale", "--tables", "local")).contains("statements,status,scheduled,isolation", "'local'");
         assertThat(refusal("log", "--tables", "local")).contains("an option of consumers");
         assertThat(refusal("scale", "--jvm", "-Xmx1g")).contains("an option of capture and consumers");
     }
