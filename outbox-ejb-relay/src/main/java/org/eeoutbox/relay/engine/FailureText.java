@@ -62,9 +62,14 @@ public final class FailureText {
     /** Only the classes of the two: a connector's message may quote its URL, with credentials. */
     public static String classes(Throwable failure) {
         Throwable thrown = RedactedException.original(failure);
-        String outer = thrown.getClass().getSimpleName();
-        String root = root(thrown).getClass().getSimpleName();
+        String outer = className(thrown);
+        String root = className(root(thrown));
         return outer.equals(root) ? outer : outer + ", caused by " + root;
+    }
+
+    /** The simple name of the class that was thrown, also where a parked copy's first delivery only reports that failure. */
+    static String className(Throwable failure) {
+        return StackTrace.recordedClass(failure).orElseGet(failure.getClass()::getSimpleName);
     }
 
     private static Throwable root(Throwable failure) {
@@ -78,7 +83,9 @@ public final class FailureText {
     /** An application's exception may throw from any method. */
     static String text(Throwable cause) {
         try {
-            return Objects.requireNonNullElse(cause.toString(), cause.getClass().getName());
+            // The message of a recorded failure already begins with the class that was thrown.
+            String text = StackTrace.recordedClass(cause).isPresent() ? cause.getMessage() : cause.toString();
+            return Objects.requireNonNullElse(text, cause.getClass().getName());
         } catch (RuntimeException | Error e) {
             return cause.getClass().getName();
         }

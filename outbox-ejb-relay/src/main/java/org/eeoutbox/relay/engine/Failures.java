@@ -129,7 +129,7 @@ final class Failures {
     }
 
     private static String kind(Throwable failure) {
-        return RedactedException.original(failure).getClass().getSimpleName();
+        return FailureText.className(RedactedException.original(failure));
     }
 
     /** What keeps a row from being sent; empty if nothing does. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.eeoutbox.internal.log.Frames;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +36,9 @@ public final class StackTrace {
     /** The room for a line that says how many frames are left out. */
     private static final int GAP = 25;
 
+    /** The first line of a trace {@link #withoutMessages}. */
+    private static final Pattern CLASS_NAME = Pattern.compile("(?mU)(?:[\\w.$]*[.$])?\\d*(\\w{1,100})$");
+
     /** Stands for the trace of an earlier failure, as a suppressed exception of the one that reports that failure. */
     private static final class Recorded extends Exception {
         private static final long serialVersionUID = 1L;
@@ -53,12 +58,26 @@ public final class StackTrace {
      * there is one.
      */
     static Optional<String> of(Throwable failure) {
+        return recordedIn(failure)
+                .or(() -> Optional.of(print(failure, MAX_LENGTH, FailureText::text)))
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** The simple class name of the earlier failure that an exception reports, if that had another class. */
+    public static Optional<String> recordedClass(Throwable report) {
+        Matcher name = CLASS_NAME.matcher(recordedIn(report).orElse(""));
+        return name.lookingAt() && !name.group().equals(report.getClass().getName())
+                ? Optional.of(name.group(1))
+                : Optional.empty();
+    }
+
+    private static Optional<String> recordedIn(Throwable failure) {
         for (Throwable suppressed : failure.getSuppressed()) {
             if (suppressed instanceof Recorded recorded) {
-                return Optional.of(recorded.text).filter(text -> !text.isEmpty());
+                return Optional.of(recorded.text);
             }
         }
-        return Optional.of(print(failure, MAX_LENGTH, FailureText::text));
+        return Optional.empty();
     }
 
     /** With classes and frames only, for a place that an erasure does not redact. */

@@ -93,7 +93,16 @@ record Dashboard(
      * @param own its parked events; empty if it has never had any
      * @param registered whether a running node has it
      */
-    record Row(String consumer, Optional<Channel> own, boolean registered, Optional<ConsumerPause> pause) {}
+    record Row(String consumer, Optional<Channel> own, boolean registered, Optional<ConsumerPause> pause) {
+
+        /** Whether to offer a retry. */
+        boolean mayHaveFailed() {
+            return own.map(Channel::status)
+                    .filter(parked ->
+                            parked.waiting().value() + parked.quarantined().value() > 0)
+                    .isPresent();
+        }
+    }
 
     private static ChannelCounts sum(String name, List<Channel> channels) {
         return ChannelCounts.of(name, channels.stream().map(Channel::status).toList());

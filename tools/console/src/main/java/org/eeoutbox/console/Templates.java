@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Renders Mustache templates, which escape every value. Besides map entries and record components, a template can use
  * {@code text.encoded} in a URL, {@code aggregate.query}, {@code aggregate.onAllChannels}, {@code event.plainId},
  * {@code name.label}, {@code channel.parking}, {@code channel.filter}, {@code state.text}, {@code text.traceParts}, {@code time.relative},
- * and {@code event.failed}, {@code sequence.ordinal}, {@code group.brief}, {@code group.mayHaveFailed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
+ * and {@code event.failed}, {@code sequence.ordinal}, {@code group.brief}, {@code group.mayHaveFailed}, {@code row.mayHaveFailed}, {@code consumer.mayReprocess} and {@code value.is-x} as conditions.
  */
 final class Templates {
 
@@ -149,6 +149,8 @@ final class Templates {
                 return (value, key) -> ((Dashboard.Group) value).isBrief();
             } else if (context instanceof Dashboard.Group && name.equals("mayHaveFailed")) {
                 return (value, key) -> ((Dashboard.Group) value).mayHaveFailed();
+            } else if (context instanceof Dashboard.Row && name.equals("mayHaveFailed")) {
+                return (value, key) -> ((Dashboard.Row) value).mayHaveFailed();
             } else if (context instanceof List<?> && name.equals("size")) {
                 return (value, key) -> ((List<?>) value).size();
             } else if (context instanceof Map.Entry<?, ?> && (name.equals("key") || name.equals("value"))) {

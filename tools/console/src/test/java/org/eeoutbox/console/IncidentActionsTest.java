@@ -53,6 +53,21 @@ class IncidentActionsTest extends EmbeddedConsole {
     }
 
     @Test
+    void aConsumersButtonRetriesItsQuarantinedEvents() {
+        TABLES.park("orders@billing", "1");
+        TABLES.sql("DELETE FROM outbox_waiting");
+        String link = OPERATOR.get("")
+                .html()
+                .expectFirst("tr.consumer a:contains(Retry failed)")
+                .attr("href");
+
+        Reply preview = OPERATOR.submit(OPERATOR.get(link), REASON);
+
+        assertThat(link).contains("consumer=billing");
+        assertThat(OPERATOR.submit(preview, REASON).text()).contains("Finished: 1 of 1");
+    }
+
+    @Test
     void aDiscardTakesOnlyWhatItsPreviewHasCounted() {
         TABLES.addPendingSuccessors(3);
         Reply preview = OPERATOR.submit(press("events?state=pending&from=2020-01-01", "Discard unpublished"), REASON);
