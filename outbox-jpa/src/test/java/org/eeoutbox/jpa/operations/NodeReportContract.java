@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.report.Bottleneck;
@@ -200,6 +202,26 @@ abstract class NodeReportContract extends CallJournalContract {
         ReportWriter older = writer();
         older.write(report("older", "kafka:orders", consumer("audit")));
         assertNoAlarmBeside("a node of release 10", older);
+    }
+
+    @Test
+    void aNodeLogsThatSomebodyElseHoldsPartitions() {
+        List<String> lines = new ArrayList<>();
+        Logger log = Logger.getLogger("org.eeoutbox.store");
+        log.setFilter(line -> lines.add(new SimpleFormatter().formatMessage(line)));
+        try {
+            member("crm", "crm", new PartitionShare(6, 6));
+            member("shop", "billing", new PartitionShare(2, 6));
+            member("shop", "billing", new PartitionShare(4, 6));
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("OUTBOX-233"))
+                .singleElement()
+                .asString()
+                .contains("4 of the 6 partitions of channel 'orders'");
     }
 
     private void assertNoAlarmBeside(String node, ReportWriter writer) throws SQLException {

@@ -87,7 +87,7 @@ class NoEffectTest {
         assertThat(order.change("republish --consumer billing " + EVENT, 2)).contains("has already processed it");
         assertThat(order.change(CATCH_UP, 1)).contains("Nothing done", "in its inbox");
         assertThat(order.change("replay" + HISTORY, 0))
-                .contains("'billing' ignores 1 of the 1 events, because its inbox");
+                .contains("'billing' ignores 1 of the 1 events, because its inbox", "discarded for it");
     }
 
     @Test

@@ -78,6 +78,16 @@ class SickConsumerStatusTest {
     }
 
     @Test
+    void aBacklogDoesNotHideTheCommandForFailedEvents() throws SQLException {
+        pending(BILLING, 104, 600);
+        waiting(BILLING, 5, "retry", "TaxException", "no rate");
+        waiting(BILLING, 5, "retry", "CardException", "declined");
+
+        assertThat(status(BILLING).getString("cause")).isEqualTo("backlog");
+        assertThat(run("status").err()).contains("outboxctl retry --failed --channel orders --consumer billing");
+    }
+
+    @Test
     void aBacklogIsNamedBeforeItIsAMinuteOld() throws SQLException {
         pending("orders", 104, 15);
 

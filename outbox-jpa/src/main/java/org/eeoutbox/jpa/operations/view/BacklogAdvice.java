@@ -47,6 +47,10 @@ record BacklogAdvice(StatusRow row, @Nullable String busiestHere) {
         boolean runs = busiestHere != null
                 || row.own().waits().calls() != null
                 || !row.reported().running().isEmpty();
+        if (!runs && !row.isDeliveredLocally() && !row.reported().destinations().isEmpty()) {
+            return ". A relay runs. Check that it reaches the broker, and whether outbox.channel." + row.channel()
+                    + ".max-rate limits it.";
+        }
         if (!runs) {
             return row.isDeliveredLocally()
                     ? ". Check that the application runs."

@@ -52,6 +52,7 @@ public record EffectQuery(Operator operator) {
                 notes.isEmpty()
                         ? "A consumer ignores the events that its inbox already has, also in another service."
                         : "If the channel has a broker, that still gets them all. " + REBUILD);
+        notes.add("A consumer gets all events that it has not processed, including those that were discarded for it.");
         notes.addAll(pauses(events.stream()
                 .map(event -> event.stored().aggregate().channel())
                 .distinct()

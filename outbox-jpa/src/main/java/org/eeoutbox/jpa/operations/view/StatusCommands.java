@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Suggestion;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
@@ -37,15 +39,18 @@ record StatusCommands(
                 preview(null, "repair " + event() + " --set-header ce.previoussequence=", "its predecessor is lost"));
     }
 
-    /** A single event is retried by its id. */
+    /** A single event that the row shows is retried by its id. */
     List<Suggestion> retry() {
+        List<Suggestion> commands = new ArrayList<>(show());
         long failed =
                 row.own().counts().quarantined().value() + row.own().waits().failed();
-        return failed > 1
-                ? List.of(
-                        showEvent(),
-                        preview("once the cause is fixed", "retry --failed --channel " + subject(), "cause fixed"))
-                : show();
+        if (failed > commands.size()) {
+            String when = events == null
+                    ? "for its " + LogText.count(failed, "failed event") + ", once fixed"
+                    : "once the cause is fixed";
+            commands.add(preview(when, "retry --failed --channel " + subject(), "cause fixed"));
+        }
+        return commands;
     }
 
     List<Suggestion> forget() {

@@ -66,16 +66,16 @@ final class StatusRules {
 
             // A backlog of over a minute matters more than single events.
             when(row -> row.own().isLate() && row.own().hasBacklog())
-                    .then(Cause.BACKLOG, LAGGING, StatusAdvice::backlog),
+                    .then(Cause.BACKLOG, LAGGING, StatusAdvice::backlog, StatusCommands::retry),
             when(row -> row.reported().isBehind())
-                    .then(Cause.BROKER_BACKLOG, REPORTED_LAGGING, StatusAdvice::brokerBacklog),
+                    .then(Cause.BROKER_BACKLOG, REPORTED_LAGGING, StatusAdvice::brokerBacklog, StatusCommands::retry),
             whenEvents(own -> own.waits().failing())
                     .then(Cause.KEEPS_FAILING, DEGRADED, StatusAdvice::keepsFailing, StatusCommands::retry),
             whenWaiting(Failed.UNKNOWN_TYPE)
                     .then(Cause.UNKNOWN_TYPE, DEGRADED, StatusAdvice::unknownType, StatusCommands::discardType),
             whenWaiting(Failed.WRONG_STORE).then(Cause.WRONG_STORE, DEGRADED, StatusAdvice::wrongStore),
             when(row -> row.own().hasOnlyBacklog() && !row.isOfAbsentConsumer())
-                    .then(Cause.BACKLOG, OK, StatusAdvice::backlog),
+                    .then(Cause.BACKLOG, OK, StatusAdvice::backlog, StatusCommands::retry),
             whenWaiting("newer-format").then(Cause.NEWER_FORMAT, OK, StatusAdvice::newerFormat),
             whenEvents(ChannelFacts::requestedWaits).then(Cause.REQUESTED_WAIT, OK, StatusAdvice::requestedWait),
             whenEvents(ChannelFacts::quarantine)

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a node's report. An unchanged one takes two statements, whatever the number of channels: one renews it, and one looks for
- * conflicts. Not thread-safe.
+ * conflicts. A node that shares a Kafka group also runs those of {@link SharedGroupLog}. Not thread-safe.
  */
 public final class JdbcReportWriter implements ReportWriter {
 
@@ -30,6 +30,7 @@ public final class JdbcReportWriter implements ReportWriter {
 
     private final SqlRunner runner;
     private final LongSupplier clock;
+    private final SharedGroupLog sharedGroups = new SharedGroupLog();
     private @Nullable Written written;
     private long cleanupAt;
 
@@ -62,7 +63,7 @@ public final class JdbcReportWriter implements ReportWriter {
         }
         return runner.read(sql ->
                 sql.connection().getAutoCommit() && table(sql).touch(report.id(), false) == last.rows()
-                        ? Optional.of(table(sql).conflictsOf(report.id()))
+                        ? Optional.of(compareWithOthers(report, sql))
                         : Optional.empty());
     }
 
@@ -71,7 +72,12 @@ public final class JdbcReportWriter implements ReportWriter {
         // If the commit's outcome is unknown, no number of rows matches, and the next report replaces them again.
         written = new Written(report, startedAt, -1);
         written = new Written(report, startedAt, runner.commit(sql -> table(sql).replace(report, startedAt)));
-        return runner.read(sql -> table(sql).conflictsOf(report.id()));
+        return runner.read(sql -> compareWithOthers(report, sql));
+    }
+
+    private List<Conflict> compareWithOthers(NodeReport report, Sql sql) throws SQLException {
+        sharedGroups.check(report, sql.withTimeout(TIMEOUT_SECONDS));
+        return table(sql).conflictsOf(report.id());
     }
 
     private void cleanUpIfDue() throws SQLException {
