@@ -48,7 +48,11 @@ class AccessTest extends EmbeddedConsole {
 
         assertThat(statuses(client -> client.api(action.path(), valid(action).values())))
                 .containsExactly(401, 403, 403, 403, 200);
-        assertThat(TABLES.audited()).isNotEmpty().allMatch(name -> action.path().startsWith(name));
+        // Each event of a bulk retry with fresh attempts is audited like a single one.
+        OperatorAction audited = action == OperatorAction.RETRY_FAILED ? OperatorAction.REPUBLISH : action;
+        assertThat(TABLES.audited())
+                .isNotEmpty()
+                .allMatch(name -> audited.path().startsWith(name));
 
         TABLES.reset();
         String token = token();
