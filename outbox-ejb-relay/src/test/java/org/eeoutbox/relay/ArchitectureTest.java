@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.Rebalances;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.broker.BrokerBinding;
@@ -111,6 +112,8 @@ class ArchitectureTest {
                     // A connector's way to tell the delivery of a revocation, which outbox-kafka uses too.
                     .and(not(type(Assignment.class)))
                     .and(not(type(Rebalances.class)))
+                    // Only reads a system property, as any other binding can.
+                    .and(not(type(ApplicationServer.class)))
                     // Only saves a copy. In the public SPI it would make OutboxMessage mutable.
                     .and(not(type(SharedPayload.class))));
 

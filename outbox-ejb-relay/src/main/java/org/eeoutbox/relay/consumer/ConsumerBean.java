@@ -24,6 +24,7 @@ import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.tenant.AfterBeginException;
 import org.jspecify.annotations.Nullable;
@@ -108,12 +109,12 @@ record ConsumerBean(
      */
     private static boolean bypassesEjbContainer(ConsumerMethod consumer, Type view, Method target) {
         boolean noInterface = !ConsumerMethod.raw(view).isInterface();
-        if (noInterface && target.isBridge() && System.getProperty("wlp.install.dir") != null) {
+        if (noInterface && target.isBridge() && ApplicationServer.LIBERTY.isCurrent()) {
             return true;
         }
         return consumer.idempotentName().isPresent()
                 && consumer.signature().method().isDefault()
-                && (noInterface || System.getProperty("jboss.home.dir") == null);
+                && (noInterface || !ApplicationServer.WILDFLY.isCurrent());
     }
 
     /**

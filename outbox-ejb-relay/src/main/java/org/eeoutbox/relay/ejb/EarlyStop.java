@@ -2,6 +2,7 @@ package org.eeoutbox.relay.ejb;
 
 import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationHandler;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.relay.RelayLog;
@@ -26,16 +27,15 @@ final class EarlyStop {
     /**
      * Call it while the relay's EJB starts. Does nothing on an unknown server.
      *
-     * @param timers that EJB's timer service, whose class identifies the server and can load its other classes
+     * @param timers that EJB's timer service, whose class can load the server's other classes
      */
     void register(Object timers, Runnable stop) {
-        String type = timers.getClass().getName();
         try {
-            if (type.startsWith("com.sun.ejb.")) {
+            if (ApplicationServer.GLASSFISH_OR_PAYARA.isCurrent()) {
                 registration = PayaraStop.register(stop);
-            } else if (type.startsWith("org.jboss.")) {
+            } else if (ApplicationServer.WILDFLY.isCurrent()) {
                 registration = WildFlyStop.register(timers, stop);
-            } else if (type.startsWith("com.ibm.")) {
+            } else if (ApplicationServer.LIBERTY.isCurrent()) {
                 registration = LibertyStop.register(timers, stop);
             }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.spi.broker.ConsumerBinding;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.spi.broker.RecordDeserializer;
@@ -155,7 +156,7 @@ public final class KafkaConsumerBinding implements ConsumerBinding {
         if (!KafkaBinding.isOwn(outgoing)) {
             return outgoing;
         }
-        return System.getProperty("wlp.install.dir") == null ? "smallrye-kafka" : "liberty-kafka";
+        return ApplicationServer.LIBERTY.isCurrent() ? "liberty-kafka" : "smallrye-kafka";
     }
 
     private static DestinationTemplate parse(String template) {

@@ -1,13 +1,15 @@
 package org.eeoutbox.jpa.guard;
 
-/** Whether a guard applies. A server is recognised by a system property, which survives the renaming of its classes. */
+import org.eeoutbox.internal.host.ApplicationServer;
+
+/** Whether a guard applies. */
 @FunctionalInterface
 interface Condition {
 
     Condition ALWAYS = classes -> true;
-    Condition GLASSFISH_OR_PAYARA = classes -> System.getProperty("com.sun.aas.instanceRoot") != null;
-    Condition WILDFLY = classes -> System.getProperty("jboss.server.data.dir") != null;
-    Condition LIBERTY = classes -> System.getProperty("wlp.install.dir") != null;
+    Condition GLASSFISH_OR_PAYARA = classes -> ApplicationServer.GLASSFISH_OR_PAYARA.isCurrent();
+    Condition WILDFLY = classes -> ApplicationServer.WILDFLY.isCurrent();
+    Condition LIBERTY = classes -> ApplicationServer.LIBERTY.isCurrent();
 
     boolean holds(VisibleClasses classes);
 

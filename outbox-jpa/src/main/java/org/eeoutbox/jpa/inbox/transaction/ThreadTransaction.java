@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eeoutbox.internal.consumer.CallOutcome;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -26,7 +27,7 @@ public class ThreadTransaction {
     /** Added to the transaction timeout so that the call's own timeout, whose error is clearer, expires first. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
-    private final boolean keepsClosedConnections = System.getProperty("wlp.install.dir") != null;
+    private final boolean keepsClosedConnections = ApplicationServer.LIBERTY.isCurrent();
 
     @Inject
     @SuppressWarnings("NullAway.Init")
