@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.ClassList;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.EventClasses;
 
@@ -107,11 +106,7 @@ public final class FiredClasses {
      * @return whether {@code outbox.never-fired} lists the class or its package
      */
     public static boolean isNeverFired(Class<?> eventClass, Config config) {
-        String name = eventClass.getName().replace('$', '.') + ".";
-        return Stream.of(
-                        new ConfigReader(config).get(Setting.NEVER_FIRED).text().split("[,\\s]+"))
-                .map(entry -> entry.replace('$', '.').replaceFirst("\\.(\\**|class)$", ""))
-                .anyMatch(entry -> entry.equals("*") || name.startsWith(entry + "."));
+        return new ClassList(config, Setting.NEVER_FIRED).containsOrEncloses(eventClass);
     }
 
     /** The URL of the class's jar or folder; empty for a generated class. */

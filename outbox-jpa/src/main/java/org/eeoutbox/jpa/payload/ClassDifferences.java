@@ -2,9 +2,8 @@ package org.eeoutbox.jpa.payload;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.ClassList;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Setting;
 
@@ -31,10 +30,7 @@ final class ClassDifferences {
     }
 
     static boolean isAccepted(Class<?> type, Config config) {
-        String accepted =
-                new ConfigReader(config).get(Setting.PAYLOAD_ACCEPTED_CLASSES).text();
-        return Stream.of(accepted.split(",", -1))
-                .anyMatch(each -> withDots(each.strip()).equals(withDots(type.getName())));
+        return new ClassList(config, Setting.PAYLOAD_ACCEPTED_CLASSES).contains(type);
     }
 
     Mistake inReading() {
@@ -54,11 +50,6 @@ final class ClassDifferences {
     }
 
     static String howToAccept(Class<?> type) {
-        return "add " + withDots(type.getName()) + " to '" + Setting.PAYLOAD_ACCEPTED_CLASSES.key() + "'";
-    }
-
-    /** A shell would expand the dollar sign in a nested class's name. */
-    private static String withDots(String className) {
-        return className.replace('$', '.');
+        return "add " + ClassList.entryFor(type) + " to '" + Setting.PAYLOAD_ACCEPTED_CLASSES.key() + "'";
     }
 }

@@ -122,9 +122,24 @@ class ClassMistakesTest {
     }
 
     @Test
-    void acceptedClassesDeployInSilence() throws Exception {
+    void anAcceptedClassDoesNotCoverItsNestedClasses() throws Exception {
         try (Container container = new Container()) {
-            deploy(container, "4", PAYMENT + ", " + Shop.Placed.class.getName(), List.of(JacksonPayloads.class));
+            assertThatThrownBy(() -> deploy(
+                            container, "4", PAYMENT + "," + Shop.class.getName(), List.of(JacksonPayloads.class)))
+                    .hasMessageContaining(advice(PLACED));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PAYMENT + ", org.eeoutbox.it.classes.ClassMistakesTest$Shop$Placed",
+                PAYMENT + " " + PLACED + ".class",
+                "org.eeoutbox.it.*"
+            })
+    void acceptedClassesDeployInSilence(String accepted) throws Exception {
+        try (Container container = new Container()) {
+            deploy(container, "4", accepted, List.of(JacksonPayloads.class));
 
             assertThat(firedPayload(container)).isEqualTo("{\"orderId\":\"1\"}");
         }
