@@ -157,7 +157,9 @@ public final class PayaraMicro implements AppServer {
     @Override
     public void undeploy(Path war) throws IOException {
         Files.delete(autodeployed(war, ""));
-        await(() -> Files.exists(autodeployed(war, "_undeployed")), "undeploy " + war);
+        if (!Files.deleteIfExists(autodeployed(war, "_deployFailed"))) {
+            await(() -> Files.exists(autodeployed(war, "_undeployed")), "undeploy " + war);
+        }
     }
 
     private Path autodeployed(Path war, String suffix) {

@@ -3,14 +3,16 @@ package org.eeoutbox.internal.config;
 import java.util.ServiceConfigurationError;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.host.LibertyDeployment;
 import org.eeoutbox.internal.log.Log;
 
 /** Checks that the server has MicroProfile Config. Its signatures name none of those types, so it loads without them. */
 public final class ConfigApi {
 
-    private static final String MISSING =
-            "The outbox needs MicroProfile Config, which the server does not provide to this"
-                    + " application. On Open Liberty, add <feature>mpConfig-3.1</feature> to server.xml. On a server that has"
+    private static final String NEEDED =
+            "The outbox needs MicroProfile Config, which the server does not provide to this application. ";
+    private static final String FIX =
+            "On Open Liberty, add <feature>mpConfig-3.1</feature> to server.xml. On a server that has"
                     + " none, add the dependency io.smallrye.config:smallrye-config-core:3.15.1 to the application.";
 
     private static final String ONLY_THE_API =
@@ -25,10 +27,10 @@ public final class ConfigApi {
             Class.forName("org.eclipse.microprofile.config.Config", false, ConfigApi.class.getClassLoader());
             ConfigProviderResolver.instance();
         } catch (ClassNotFoundException e) {
-            throw logged(MISSING);
+            throw logged(NEEDED + LibertyDeployment.featureAdvice().orElse(FIX));
         } catch (IllegalStateException | ServiceConfigurationError e) {
             // No cause: servers report the root cause of a failed deployment, and this one does not name the fix.
-            throw logged(MISSING + ONLY_THE_API + " (" + e.getMessage() + ")");
+            throw logged(NEEDED + FIX + ONLY_THE_API + " (" + e.getMessage() + ")");
         }
     }
 

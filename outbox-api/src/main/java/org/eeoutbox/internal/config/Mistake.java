@@ -1,10 +1,8 @@
 package org.eeoutbox.internal.config;
 
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
@@ -39,7 +37,7 @@ public record Mistake(String problem, String fix, String ifMeant, int refusedFro
      * @throws OutboxConfigurationException with all of those that the application's set of defaults refuses
      */
     public static void report(Collection<Mistake> mistakes, Config config) {
-        List<String> refused = new ArrayList<>();
+        Problems refused = new Problems();
         for (Mistake mistake : new LinkedHashSet<>(mistakes)) {
             if (DefaultSet.of(config).refuses(mistake)) {
                 refused.add(mistake.message());
@@ -47,9 +45,7 @@ public record Mistake(String problem, String fix, String ifMeant, int refusedFro
                 Log.named("org.eeoutbox.config").log(Level.WARNING, "OUTBOX-115 " + mistake.message());
             }
         }
-        if (!refused.isEmpty()) {
-            throw new OutboxConfigurationException(String.join("\n", refused));
-        }
+        refused.throwIfAny();
     }
 
     private String message() {

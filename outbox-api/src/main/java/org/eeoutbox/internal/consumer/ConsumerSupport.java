@@ -8,17 +8,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** What the delivery to consumers needs from the inbox. A thread-safe CDI bean of outbox-jpa. */
 @NullMarked
-public interface ConsumerSupport {
+public interface ConsumerSupport extends ReadChecks {
 
     /**
      * Reads a message of any connector.
@@ -36,28 +34,6 @@ public interface ConsumerSupport {
      * @return the object
      */
     Object fromJson(byte[] payload, Type type);
-
-    /**
-     * Finds what keeps {@link #fromJson} from reading a class correctly.
-     *
-     * @param type the consumer's class
-     * @param writtenByJsonb whether JSON-B writes the payloads from the same class, and so ignores Jackson's annotations too
-     * @return one message for each faulty part, with the fix
-     */
-    default List<String> readProblems(Type type, boolean writtenByJsonb) {
-        return List.of();
-    }
-
-    /**
-     * Finds where {@link #fromJson} reads another producer's payload differently from Jackson, beyond {@link #readProblems}.
-     *
-     * @param type the consumer's class
-     * @param config the application's configuration, which may accept a class as it is
-     * @return one mistake for each faulty part
-     */
-    default List<Mistake> readMistakes(Type type, Config config) {
-        return List.of();
-    }
 
     /**
      * Compares a payload's property names with those of the class that it has been read as.

@@ -3,6 +3,8 @@ package org.eeoutbox.internal.log;
 import java.lang.System.Logger.Level;
 import java.text.MessageFormat;
 import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class Log implements System.Logger {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+    private static final Set<Thread> MUTED = ConcurrentHashMap.newKeySet();
 
     private final System.Logger target;
 
@@ -37,6 +41,20 @@ public final class Log implements System.Logger {
         return CONTROL.matcher(text).replaceAll("?");
     }
 
+    /**
+     * Drops what the current thread logs during some work.
+     *
+     * @param work something that will be repeated, and would otherwise log its warnings twice
+     */
+    public static void muted(Runnable work) {
+        MUTED.add(Thread.currentThread());
+        try {
+            work.run();
+        } finally {
+            MUTED.remove(Thread.currentThread());
+        }
+    }
+
     @Override
     public String getName() {
         return target.getName();
@@ -44,13 +62,15 @@ public final class Log implements System.Logger {
 
     @Override
     public boolean isLoggable(Level level) {
-        return target.isLoggable(level);
+        return target.isLoggable(level) && !MUTED.contains(Thread.currentThread());
     }
 
     @Override
     public void log(
             Level level, @Nullable ResourceBundle bundle, @Nullable String message, @Nullable Throwable thrown) {
-        target.log(level, oneLine(String.valueOf(message)), thrown);
+        if (isLoggable(level)) {
+            target.log(level, oneLine(String.valueOf(message)), thrown);
+        }
     }
 
     @Override

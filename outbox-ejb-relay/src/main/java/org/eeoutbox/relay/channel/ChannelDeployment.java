@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -21,8 +22,13 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.ApplicationServer;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.FiredClasses;
+import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.relay.PendingLogMessage;
@@ -65,7 +71,8 @@ public class ChannelDeployment implements UnpublishedChannels {
     private final Set<Class<?>> eventClasses = ConcurrentHashMap.newKeySet();
     private final FiredClasses fired = new FiredClasses();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
-    private final List<OutboxConfigurationException> problems = new CopyOnWriteArrayList<>();
+    private final Problems problems = new Problems();
+    private final PayloadBeans payloadBeans = new PayloadBeans(ChannelDeployment.class);
     private final ChannelUsers users = new ChannelUsers();
     private final ConfigurationMaps maps = new ConfigurationMaps();
     private final DirectChannels direct = new DirectChannels(environment);
@@ -74,6 +81,8 @@ public class ChannelDeployment implements UnpublishedChannels {
     /** False in the test kit. */
     boolean connects = true;
 
+    private DeploymentReport report;
+    private boolean refined;
     private DeploymentFacts facts;
     private DeploymentPlan plan;
     private ConsumerBeans consumerBeans;
@@ -140,7 +149,7 @@ public class ChannelDeployment implements UnpublishedChannels {
 
     void accept(DeploymentPlan chosen) {
         plan = chosen;
-        problems.addAll(plan.problems());
+        plan.problems().forEach(problems::add);
         consumerBeans = new ConsumerBeans(plan.consumers(), facts.config());
         defaults.hide(facts.messaging().directConnectors());
     }
@@ -163,32 +172,48 @@ public class ChannelDeployment implements UnpublishedChannels {
     /** Notes an enabled bean of any kind. */
     public void addBean(Bean<?> bean) {
         maps.add(bean);
+        payloadBeans.add(bean);
     }
 
     /** Notes an enabled managed bean. In its type, the methods that are taken over have {@code Dispatched} for {@code Incoming}. */
     public void addManagedBean(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
         environment.add(bean);
-        attempt(() -> consumerBeans.add(bean, type, ejb));
-        if (MessagingEnvironment.HAS_API && problems.isEmpty()) {
-            attempt(() -> new UnfedChannels(facts.messaging(), facts.config()).requireFed(type));
+        boolean added = problems.attempt(() -> consumerBeans.add(bean, type, ejb));
+        if (added && MessagingEnvironment.HAS_API && plan.problems().isEmpty()) {
+            problems.attempt(() -> new UnfedChannels(facts.messaging(), facts.config()).requireFed(type));
         }
     }
 
-    /** Returns what must fail the deployment. */
-    public List<OutboxConfigurationException> check() {
+    /** Adds what is wrong to the report. */
+    public void check(DeploymentReport report) {
+        this.report = report;
         if (problems.isEmpty()) {
-            attempt(consumerBeans::requireOnePerChannel);
+            problems.attempt(consumerBeans::requireOnePerChannel);
         }
-        attempt(() -> new KeyChecks(facts).reportMistakes(plan, connects));
-        return List.copyOf(problems);
+        problems.attempt(() -> new KeyChecks(facts).reportMistakes(plan, connects));
+        problems.report().ifPresent(report.problems()::add);
+        report.offer(UnpublishedChannels.class, () -> this);
+        report.addPreview(this::previewRefinement);
+        report.addPreview(() -> report.find(ReadChecks.class)
+                .ifPresent(jsonb ->
+                        consumerBeans.previewClasses(plan.consumers(), facts.consumers(), payloadBeans, jsonb)));
     }
 
-    private void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
+    private void previewRefinement() {
+        if (refined) {
+            return;
         }
+        DeploymentPlan preview = refine(maps::withoutBeans);
+        // The keys of a faulty channel would seem to have no effect.
+        if (plan.problems().isEmpty()) {
+            new KeyChecks(facts).report(preview, connects);
+        }
+    }
+
+    private DeploymentPlan refine(Function<String, Map<String, Object>> configurationMaps) {
+        var late = new DeploymentFacts.Late(
+                configurationMaps, defaults.isActive(), consumerBeans::names, RelayLog.CHANNEL_SETTING::log);
+        return new ChannelPlanner(facts).refine(plan, late);
     }
 
     /**
@@ -197,12 +222,15 @@ public class ChannelDeployment implements UnpublishedChannels {
      * @throws OutboxConfigurationException for what could not be seen earlier
      */
     public void open(BeanManager beans) {
-        var late = new DeploymentFacts.Late(
-                name -> maps.find(name, beans),
-                defaults.isActive(),
-                consumerBeans::names,
-                RelayLog.CHANNEL_SETTING::log);
-        plan = new ChannelPlanner(facts).refine(plan, late);
+        refined = true;
+        report.require(() -> {
+            plan = refine(name -> maps.find(name, beans));
+            ignoredKeys = new KeyChecks(facts).report(plan, connects);
+        });
+        if (connects && ApplicationServer.isKnown()) {
+            // If an EJB or an observer of the start fails, the deployer's message does not say why.
+            report.previewAndThrowIfAny();
+        }
         // The kit cannot know which connector the server will use.
         plan.notices().stream()
                 .filter(notice -> connects || notice.message() != ConsumerLog.CONNECTOR_WARNING)
@@ -210,7 +238,6 @@ public class ChannelDeployment implements UnpublishedChannels {
         unrelayed()
                 .forEach(channel ->
                         PendingLogMessage.of(ConsumerLog.ONLY_CONSUMED, channel).log());
-        ignoredKeys = new KeyChecks(facts).report(plan, connects);
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
             PendingLogMessage.of(
@@ -243,6 +270,7 @@ public class ChannelDeployment implements UnpublishedChannels {
         if (plan.relay().isPresent()) {
             eventClasses.forEach(each -> channels.add(Channels.of(each.getAnnotation(Outboxed.class), facts.config())));
             channels.removeAll(plan.relayed());
+            channels.removeIf(name -> plan.channel(name).problem().isPresent());
         }
         return channels;
     }

@@ -22,6 +22,7 @@ import jakarta.interceptor.Interceptor;
 import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.relay.consumer.IncomingSwitches;
 import org.eeoutbox.relay.delivery.StreamHolder;
 
@@ -93,10 +94,13 @@ public class ChannelExtension extends ChannelDeployment implements Extension {
         addBean(event.getBean());
     }
 
-    /** Not later: Reactive Messaging starts the channels after the validation, and what it throws would hide ours. */
-    void report(@Observes AfterBeanDiscovery discovery) {
+    void beansAreKnown(@Observes AfterBeanDiscovery discovery) {
         defaults.addBeans(discovery);
-        check().forEach(discovery::addDefinitionError);
+        check(DeploymentReport.of(discovery, ChannelExtension.class));
+    }
+
+    void fail(@Observes @Priority(DeploymentReport.AFTER_THE_CHECKS) AfterBeanDiscovery discovery, BeanManager beans) {
+        DeploymentReport.failDiscovery(discovery, beans);
     }
 
     /** Throwing here keeps Reactive Messaging from starting. */

@@ -63,8 +63,8 @@ final class ChannelPlanner {
                 notices.add(PendingLogMessage.of(mode == RelayMode.OFF ? RelayLog.OFF : RelayLog.EXTERNAL));
             }
             planEach(facts.consumers().channels(), channels, plan -> withConsumers(plan, ofOutbox));
-            // A consumer that names the wrong channel would also make the right one seem to lack a connector.
-            if (mode == RelayMode.POLLING && problemsOf(channels).findAny().isEmpty()) {
+            if (mode == RelayMode.POLLING) {
+                omitConsequences(channels, ofOutbox);
                 ofOutbox.removeAll(consumers.onlyConsumed(consumersOf(channels)));
                 unfed.withoutApi(ofOutbox).ifPresent(problems::add);
                 ChannelReader reader = new ChannelReader(config, identifier -> Map.of(), warning -> {});
@@ -85,6 +85,19 @@ final class ChannelPlanner {
                 Stream.concat(problemsOf(channels), problems.stream())
                         .filter(each -> reported.add(each.getMessage()))
                         .toList());
+    }
+
+    /** Removes the channels from those to publish whose problems would only follow from a faulty consumer's. */
+    private void omitConsequences(Map<String, ChannelPlan> channels, Set<String> toPublish) {
+        List<String> faulty = channels.values().stream()
+                .filter(each -> each.problem().isPresent())
+                .map(ChannelPlan::name)
+                .toList();
+        if (!toPublish.containsAll(faulty)) {
+            // A consumer that names the wrong channel would also make the right one seem to lack a connector.
+            toPublish.removeIf(name -> !consumers.hasDestination(name));
+        }
+        faulty.forEach(toPublish::remove);
     }
 
     /** The channels of the event classes that the application receives from a broker and does not publish. */
@@ -147,7 +160,7 @@ final class ChannelPlanner {
     }
 
     /**
-     * Completes a plan that has no problems: reads the attributes again, and adds the channels of parked events.
+     * Completes a plan: reads the attributes again, and adds the channels of parked events.
      *
      * @throws OutboxConfigurationException for what could not be seen earlier
      */

@@ -30,14 +30,25 @@ final class ConfigurationMaps {
 
     @SuppressWarnings("unchecked")
     Map<String, Object> find(String identifier, BeanManager beans) {
-        Set<Bean<?>> named = maps.stream()
-                .filter(map -> identifier.equals(map.getName())
-                        || map.getQualifiers().stream().anyMatch(each -> identifies(each, identifier)))
-                .collect(Collectors.toSet());
-        Bean<?> bean = beans.resolve(named);
+        Bean<?> bean = beans.resolve(named(identifier));
         return bean == null
                 ? Map.of()
                 : (Map<String, Object>) beans.getReference(bean, MAP, beans.createCreationalContext(bean));
+    }
+
+    /** Replaces {@link #find} while no bean can be created, and so throws if the map exists. */
+    Map<String, Object> withoutBeans(String identifier) {
+        if (!named(identifier).isEmpty()) {
+            throw new IllegalStateException("The configuration map '" + identifier + "' cannot be read yet.");
+        }
+        return Map.of();
+    }
+
+    private Set<Bean<?>> named(String identifier) {
+        return maps.stream()
+                .filter(map -> identifier.equals(map.getName())
+                        || map.getQualifiers().stream().anyMatch(each -> identifies(each, identifier)))
+                .collect(Collectors.toSet());
     }
 
     private static boolean identifies(Annotation qualifier, String identifier) {

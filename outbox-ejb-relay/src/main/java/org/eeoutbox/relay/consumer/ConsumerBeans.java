@@ -17,7 +17,13 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
+import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.PayloadBeans;
+import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.spi.PayloadDeserializer;
+import org.eeoutbox.spi.PayloadSerializer;
 
 /** Matches the planned consumer methods with the enabled beans, as CDI reports those. Thread-safe. */
 public final class ConsumerBeans {
@@ -117,13 +123,34 @@ public final class ConsumerBeans {
     /** Creates the consumers of the refined plans, and checks the classes that they take. */
     public ConsumerRegistry registry(List<ConsumerPlan> refined, ConsumerFacts facts, Instance<Object> beans) {
         ConsumerContext context = ConsumerContext.of(beans, config);
-        ParameterChecks checks =
-                new ParameterChecks(context, beans, IncomingReader.load(facts, config, Set.of(), false));
-        for (ConsumerPlan plan : refined) {
+        boolean readsWithJsonb = beans.select(PayloadDeserializer.class).isUnsatisfied();
+        var mapping = new ParameterChecks.Mapping(
+                context.decoder().formats(),
+                context.support(),
+                beans.select(PayloadSerializer.class).isUnsatisfied(),
+                readsWithJsonb ? null : context.decoder().deserializer());
+        ParameterChecks checks = checkClasses(refined, facts, mapping);
+        return new ConsumerRegistry(
+                refined, this::byName, new Declarations(refined, facts, config), context, checks, config);
+    }
+
+    /** Checks the classes as {@link #registry} will, unless that needs a bean of the application. */
+    public void previewClasses(List<ConsumerPlan> planned, ConsumerFacts facts, PayloadBeans beans, ReadChecks jsonb) {
+        if (planned.isEmpty() || beans.areCustom()) {
+            return;
+        }
+        PayloadSerializer jackson = beans.jackson().orElse(null);
+        PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(ConsumerBeans.class));
+        checkClasses(planned, facts, new ParameterChecks.Mapping(formats, jsonb, jackson == null, jackson));
+    }
+
+    private ParameterChecks checkClasses(
+            List<ConsumerPlan> planned, ConsumerFacts facts, ParameterChecks.Mapping mapping) {
+        ParameterChecks checks = new ParameterChecks(mapping, IncomingReader.load(facts, config, Set.of(), false));
+        for (ConsumerPlan plan : planned) {
             byName(plan.channel()).values().forEach(methods -> methods.forEach(each -> checks.check(plan, each)));
         }
         checks.report(config);
-        return new ConsumerRegistry(
-                refined, this::byName, new Declarations(refined, facts, config), context, checks, config);
+        return checks;
     }
 }

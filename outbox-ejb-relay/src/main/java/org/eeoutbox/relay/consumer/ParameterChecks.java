@@ -1,26 +1,26 @@
 package org.eeoutbox.relay.consumer;
 
-import jakarta.enterprise.inject.Instance;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.PayloadDeserializer;
-import org.eeoutbox.spi.PayloadSerializer;
+import org.jspecify.annotations.Nullable;
 
 /** Checks at deployment that the classes which consumers take can be read. Not changed after {@link #report}. */
 final class ParameterChecks {
@@ -29,19 +29,26 @@ final class ParameterChecks {
 
     private record Use(String channel, Type type) {}
 
-    private final ConsumerContext context;
+    /**
+     * How the application writes and reads payloads.
+     *
+     * @param deserializer what reads instead of JSON-B, if anything does
+     */
+    record Mapping(
+            PayloadFormats formats,
+            ReadChecks jsonb,
+            boolean writesWithJsonb,
+            @Nullable Object deserializer) {}
+
+    private final Mapping mapping;
     private final IncomingReader connectors;
-    private final boolean writesWithJsonb;
-    private final boolean readsWithJsonb;
     private final Map<Use, List<String>> problems = new HashMap<>();
     private final Map<String, String> firstConsumerByProblem = new LinkedHashMap<>();
     private final Map<Type, String> firstChannelByForeignType = new LinkedHashMap<>();
 
-    ParameterChecks(ConsumerContext context, Instance<Object> beans, IncomingReader connectors) {
+    ParameterChecks(Mapping mapping, IncomingReader connectors) {
+        this.mapping = mapping;
         this.connectors = connectors;
-        this.context = context;
-        this.readsWithJsonb = beans.select(PayloadDeserializer.class).isUnsatisfied();
-        this.writesWithJsonb = beans.select(PayloadSerializer.class).isUnsatisfied();
     }
 
     void check(ConsumerPlan plan, ConsumerBean bean) {
@@ -84,19 +91,22 @@ final class ParameterChecks {
 
     private List<String> find(ConsumerPlan plan, Type type) {
         try {
-            if (context.decoder().mayUseFormat(type)) {
+            if (mapping.formats().all().stream().anyMatch(format -> format.supports(ConsumerMethod.raw(type)))) {
                 return List.of();
             }
-            if (!readsWithJsonb) {
-                return context.decoder().readProblems(type);
+            if (mapping.deserializer() != null) {
+                // The rules of the application's own deserializer are unknown.
+                return mapping.deserializer() instanceof InspectedSerializer inspected
+                        ? inspected.readProblems(type)
+                        : List.of();
             }
             boolean ownEvent = plan.source() != ConsumerPlan.Source.CONNECTOR
                     && EventClasses.hierarchy(ConsumerMethod.raw(type)).stream()
                             .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
-            if (!(ownEvent && writesWithJsonb)) {
+            if (!(ownEvent && mapping.writesWithJsonb())) {
                 firstChannelByForeignType.putIfAbsent(type, plan.channel());
             }
-            return context.support().readProblems(type, ownEvent && writesWithJsonb);
+            return mapping.jsonb().readProblems(type, ownEvent && mapping.writesWithJsonb());
         } catch (RuntimeException | LinkageError e) {
             // For example, the class names an absent optional dependency, or the mapper needs a request.
             LOG.log(Level.DEBUG, "Could not check the class " + type.getTypeName(), e);
@@ -108,15 +118,18 @@ final class ParameterChecks {
     void report(Config config) {
         boolean strict =
                 new ConfigReader(config).get(Setting.PAYLOAD_STRICT_CONSUMERS).flag();
-        List<String> messages = new ArrayList<>();
-        firstConsumerByProblem.forEach((problem, consumer) ->
-                messages.add("The consumer " + consumer + " may not get its events as they were sent. " + problem));
-        if (strict && !messages.isEmpty()) {
-            throw new OutboxConfigurationException(String.join("\n", messages)
-                    + "\nTo deploy with a warning instead, set " + Setting.PAYLOAD_STRICT_CONSUMERS.key() + "=false.");
-        }
-        messages.forEach(message -> LOG.log(Level.WARNING, "OUTBOX-108 {0}", message));
-        Mistake.report(mistakes(config), config);
+        Problems refused = new Problems();
+        firstConsumerByProblem.forEach((problem, consumer) -> {
+            String message = "The consumer " + consumer + " may not get its events as they were sent. " + problem;
+            if (strict) {
+                refused.add(message + " To deploy with a warning instead, set " + Setting.PAYLOAD_STRICT_CONSUMERS.key()
+                        + "=false.");
+            } else {
+                LOG.log(Level.WARNING, "OUTBOX-108 {0}", message);
+            }
+        });
+        refused.attempt(() -> Mistake.report(mistakes(config), config));
+        refused.throwIfAny();
     }
 
     /** A part that several consumers' classes share is reported once. */
@@ -125,7 +138,7 @@ final class ParameterChecks {
         firstChannelByForeignType.forEach((type, channel) -> {
             String place = "A consumer of channel '" + channel + "' may not get its events as they were sent. ";
             try {
-                for (Mistake found : context.support().readMistakes(type, config)) {
+                for (Mistake found : mapping.jsonb().readMistakes(type, config)) {
                     withChannel.putIfAbsent(found, new Mistake(place + found.problem(), found.fix(), found.ifMeant()));
                 }
             } catch (RuntimeException | LinkageError e) {

@@ -19,7 +19,6 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.FormatMismatchException;
-import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.PayloadFormats;
@@ -153,14 +152,12 @@ final class PayloadDecoder {
         return !mayBeUpcast && found.suitsBetterThanItsData(properties, data -> renames.ignoredBy(type, data));
     }
 
-    /** Whether a format reads the class, given an event with its content type. */
-    boolean mayUseFormat(Type type) {
-        return formats.all().stream().anyMatch(format -> format.supports(ConsumerMethod.raw(type)));
+    PayloadFormats formats() {
+        return formats;
     }
 
-    /** Empty for the application's own deserializer, whose rules are unknown. */
-    List<String> readProblems(Type type) {
-        return deserializer instanceof InspectedSerializer inspected ? inspected.readProblems(type) : List.of();
+    PayloadDeserializer deserializer() {
+        return deserializer;
     }
 
     boolean isGenerated(Type type) {

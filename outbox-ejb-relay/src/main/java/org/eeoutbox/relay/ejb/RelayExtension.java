@@ -2,16 +2,22 @@ package org.eeoutbox.relay.ejb;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.Problems;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
+import org.eeoutbox.internal.host.LibertyDeployment;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -28,15 +34,16 @@ public class RelayExtension implements Extension {
     private static final String RELAY = RelayExtension.class.getPackageName() + ".RelayTimer";
     private static final ClassLoader OWN = RelayExtension.class.getClassLoader();
 
-    private static final String NO_EJB = "The application would store events that"
-            + " nothing publishes: the relay is a singleton EJB, and the server has not deployed it. In an EAR,"
-            + " let the EJB jar that holds the persistence unit depend on org.eeoutbox:outbox-starter-ear, and"
-            + " remove the other starters from all modules. A WAR needs Jakarta Enterprise Beans Lite (on Open"
-            + " Liberty, the feature enterpriseBeansLite-4.0), and descriptors that are not metadata-complete."
-            + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'.";
+    private static final String NO_EJB =
+            "The application would store events that nothing publishes: the relay is a singleton EJB, and the server"
+                    + " has not deployed it. %s If another server publishes, set '" + RelayMode.KEY + "' to 'off'.";
+    private static final String EJB_SETUP = "In an EAR, let the EJB jar that holds the persistence unit depend on"
+            + " org.eeoutbox:outbox-starter-ear, and remove the other starters from all modules. A WAR needs Jakarta"
+            + " Enterprise Beans Lite (on Open Liberty, the features enterpriseBeansLite-4.0 and concurrent-3.0), and"
+            + " descriptors that are not metadata-complete.";
     private static final String STALE_EJB = "The server still uses the EJB classes of an earlier deployment of this"
-            + " application, as Open Liberty does after a deployment has failed. The relay cannot start with those."
-            + " Restart the server.";
+            + " application, as Open Liberty does after a definition error of CDI. The relay cannot start with those."
+            + " Deploy the application again. Restart the server if that fails too.";
 
     private final UndiscoveredConsumers undiscovered = new UndiscoveredConsumers();
     private volatile boolean stores;
@@ -47,6 +54,16 @@ public class RelayExtension implements Extension {
 
     /** For the container. */
     public RelayExtension() {}
+
+    /** With EJBs but without Jakarta Concurrency, Weld fails to load the relay's EJB, and does not say what is missing. */
+    void requireFeatures(@Observes BeforeBeanDiscovery discovery, BeanManager beans) {
+        List<String> missing = LibertyDeployment.missingFeatures();
+        if (missing.contains("concurrent-3.0") && !missing.contains("enterpriseBeansLite-4.0") && !isOff()) {
+            LibertyDeployment.releaseEjbs(beans);
+            throw new OutboxConfigurationException("The outbox's relay needs Jakarta Concurrency. "
+                    + LibertyDeployment.featureAdvice().orElseThrow());
+        }
+    }
 
     void collect(@Observes ProcessBean<?> event) {
         Class<?> type = event.getBean().getBeanClass();
@@ -72,16 +89,15 @@ public class RelayExtension implements Extension {
         if (outboxes.contains(OWN)) {
             undiscovered.notices().forEach(PendingLogMessage::log);
         }
+        Problems problems = DeploymentReport.of(discovery, RelayExtension.class).problems();
         if (HostLoaders.of(RelayExtension.class).isPresent()
                 && RelayExtension.class.getResource("WarRelay.class") != null) {
-            discovery.addDefinitionError(
-                    new OutboxConfigurationException(
-                            "The EAR has outbox-ejb-relay twice, with"
-                                    + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
-                                    + " org.eeoutbox:outbox-ejb-relay from the dependencies that 'mvn dependency:tree' shows with it."));
+            problems.add("The EAR has outbox-ejb-relay twice, with"
+                    + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
+                    + " org.eeoutbox:outbox-ejb-relay from the dependencies that 'mvn dependency:tree' shows with it.");
         } else if (stores && outboxes.contains(OWN) && !relays.contains(OWN) && !isOff()) {
-            discovery.addDefinitionError(
-                    new OutboxConfigurationException(outboxes.containsAll(relays) ? NO_EJB : STALE_EJB));
+            String fix = LibertyDeployment.featureAdvice().orElse(EJB_SETUP);
+            problems.add(outboxes.containsAll(relays) ? NO_EJB.formatted(fix) : STALE_EJB);
         }
         outboxes.clear();
         relays.clear();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessSessionBean;
 import java.lang.reflect.InvocationHandler;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.Outbox;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,8 +82,14 @@ class RelayExtensionTest {
 
     private List<String> errors() {
         List<String> errors = new ArrayList<>();
-        extension.check((AfterBeanDiscovery)
-                proxy(AfterBeanDiscovery.class, (self, method, arguments) -> errors.add(arguments[0].toString())));
+        var discovery = (AfterBeanDiscovery) proxy(
+                AfterBeanDiscovery.class,
+                (self, method, arguments) -> method.getName().equals("hashCode")
+                        ? (Object) System.identityHashCode(self)
+                        : errors.add(arguments[0].toString()));
+        extension.check(discovery);
+        DeploymentReport.failDiscovery(
+                discovery, (BeanManager) proxy(BeanManager.class, (self, method, arguments) -> null));
         return errors;
     }
 

@@ -16,13 +16,10 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.Sensitive;
-import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.jpa.capture.tenant.RouteCheck;
 import org.eeoutbox.jpa.store.Schema;
@@ -75,16 +72,11 @@ public class CaptureBeans {
         Instance<PayloadProtector> protectors = host.defaultBeans(PayloadProtector.class);
         ClassLoader loader = ApplicationLoader.of(CaptureBeans.class);
         Config config = ConfigProvider.getConfig(loader);
-        ConfigReader settings = new ConfigReader(config);
-        Protection protection = new Protection(
+        return Payloads.of(
                 serializers.isUnsatisfied() ? new JsonbPayloadSerializer() : serializers.get(),
                 protectors.isUnsatisfied() ? AesGcmProtector.of(config) : Optional.of(protectors.get()),
-                settings.get(Setting.PAYLOAD_STRICT).flag(),
-                new MarkedContent(
-                        Sensitive.class,
-                        Payloads.sensitiveClasses(config, loader),
-                        settings.get(Setting.PAYLOAD_ENCRYPT_SIBLINGS).flag()));
-        return new Payloads(protection, PayloadFormats.load(loader), config);
+                config,
+                loader);
     }
 
     @Produces
@@ -193,7 +185,7 @@ public class CaptureBeans {
 
     /** Sensitive content that nothing protects fails the start. */
     void start(@Observes Startup startup, CaptureDeployment deployment, ClassSettings settings, CaptureConfig config) {
-        settings.checkAtStart(config.channels());
+        deployment.report().require(() -> settings.checkAtStart(config.channels()));
         MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
         deployment.types().forEach(type -> {
             entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));

@@ -2,9 +2,11 @@ package org.eeoutbox.jpa.capture;
 
 import jakarta.enterprise.inject.InjectionException;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +26,15 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.UnsetVariables;
+import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.DeploymentReport;
+import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.jpa.retention.ReaderSettings;
+import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.KnownKeys;
@@ -46,15 +54,19 @@ public class CaptureDeployment {
 
     private static final long LONGEST_START_SECONDS = 60;
 
+    /** Stands in for the application's keys in a preview, which encrypts nothing. */
+    private static final String UNUSED_KEY = "preview:" + "A".repeat(32);
+
     final UsedClasses used = new UsedClasses();
 
     private final Set<Class<?>> eventClasses = new LinkedHashSet<>();
     private final List<EventType> types = new ArrayList<>();
-    private final List<OutboxConfigurationException> problems = new ArrayList<>();
+    private final PayloadBeans payloadBeans = new PayloadBeans(CaptureDeployment.class);
     private final RefusedEvents refusedEvents = new RefusedEvents();
     private final ObservedTypes observed = new ObservedTypes();
     private @Nullable DefaultSet defaults;
     private @Nullable List<Class<?>> mappedClasses;
+    private DeploymentReport report;
     private UnmarkedEvents unmarked;
     private EventTypes eventTypes;
     private CaptureConfig captureConfig;
@@ -71,6 +83,11 @@ public class CaptureDeployment {
     public void addType(AnnotatedType<?> type) {
         eventClasses.addAll(EventClasses.shownBy(type));
         used.add(type);
+    }
+
+    /** Notes an enabled bean of any kind. */
+    public void addBean(Bean<?> bean) {
+        payloadBeans.add(bean);
     }
 
     /**
@@ -115,39 +132,71 @@ public class CaptureDeployment {
         return defaults;
     }
 
-    /** Reads the classes, the configuration and the outbox's persistence unit, and returns what must fail the deployment. */
-    public List<OutboxConfigurationException> check(Supplier<PersistenceUnit> unit) {
+    /** Reads the classes, the configuration and the outbox's persistence unit, and adds what is wrong to the report. */
+    public void check(Supplier<PersistenceUnit> unit, DeploymentReport report) {
+        this.report = report;
+        Problems problems = report.problems();
         ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
         Config config = ConfigProvider.getConfig(loader);
         KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
-        attempt(() -> Mistake.report(new UnsetVariables(config).inSettings().values(), config));
+        problems.attempt(
+                () -> Mistake.report(new UnsetVariables(config).inSettings().values(), config));
         for (Class<?> eventClass : eventClasses) {
-            attempt(() -> types.add(EventType.of(eventClass, config)));
+            problems.attempt(() -> types.add(EventType.of(eventClass, config)));
         }
-        attempt(() -> {
-            for (MappedEvent mapped : MappedEvent.all(config)) {
-                attempt(() -> types.add(EventType.of(mapped, loader, config)));
-            }
-            captureConfig = CaptureConfig.read(
-                    config, types.stream().map(EventType::channel).collect(Collectors.toSet()));
-        });
-        if (problems.isEmpty()) {
-            attempt(() -> Payloads.sensitiveClasses(config, loader));
-        }
-        attempt(() -> reader = ReaderSettings.read(config));
-        attempt(() -> {
+        boolean allMapped = problems.attempt(() -> addMappedTypes(loader, config));
+        problems.attempt(() -> captureConfig = CaptureConfig.read(config, channelsOfTypes()));
+        problems.attempt(() -> Payloads.sensitiveClasses(config, loader));
+        problems.attempt(() -> reader = ReaderSettings.read(config));
+        problems.attempt(() -> {
             persistenceUnit = unit.get();
             otherUnit = PersistenceUnit.other(loader);
         });
-        if (problems.isEmpty()) {
+        // A class whose mapping is faulty would seem to be unmarked.
+        if (allMapped) {
             eventTypes = new EventTypes(types, config);
-            attempt(() -> {
+            problems.attempt(() -> {
                 defaults = DefaultSet.of(config);
                 unmarked = new UnmarkedEvents(used, types, observed, config);
                 unmarked.checkAtStart();
             });
         }
-        return List.copyOf(problems);
+        report.offer(ReadChecks.class, JsonbPayloadSerializer::reader);
+        report.addPreview(() -> previewClasses(loader, config));
+    }
+
+    private void addMappedTypes(ClassLoader loader, Config config) {
+        Problems problems = new Problems();
+        for (MappedEvent mapped : MappedEvent.all(config)) {
+            problems.attempt(() -> types.add(EventType.of(mapped, loader, config)));
+        }
+        problems.throwIfAny();
+    }
+
+    private Set<String> channelsOfTypes() {
+        return types.stream().map(EventType::channel).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private void previewClasses(ClassLoader loader, Config config) {
+        if (payloadBeans.areCustom()) {
+            return;
+        }
+        Set<String> published = channelsOfTypes();
+        report.find(UnpublishedChannels.class)
+                .ifPresent(relay ->
+                        published.removeAll(relay.unpublishedChannels(CaptureDeployment.class.getClassLoader())));
+        // A vault's configuration source may have the keys only once the application starts, so they alone must not
+        // fail it.
+        Optional<AesGcmProtector> protector = report.problems().isEmpty()
+                ? Optional.of(AesGcmProtector.withKeys(UNUSED_KEY))
+                : AesGcmProtector.of(config);
+        Payloads payloads =
+                Payloads.of(payloadBeans.jackson().orElseGet(JsonbPayloadSerializer::new), protector, config, loader);
+        new ClassSettings(payloads, types, used, config).checkAtStart(published);
+    }
+
+    DeploymentReport report() {
+        return report;
     }
 
     /**
@@ -276,14 +325,6 @@ public class CaptureDeployment {
     void serve(Capture bean) {
         capture = bean;
         served.countDown();
-    }
-
-    private void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
-        }
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
@@ -45,12 +46,13 @@ final class ClassSettings {
 
     /** Checks every class, given the channels for which events can be stored. */
     void checkAtStart(Set<String> channels) {
+        Problems problems = new Problems();
         List<Mistake> mistakes = new ArrayList<>();
         Map<String, SortedSet<String>> withoutChannel = new TreeMap<>();
         Map<String, String> firedThrough = new HashMap<>();
         for (EventType type : types) {
             if (used.contains(type, config)) {
-                check(type);
+                problems.attempt(() -> check(type));
                 continue;
             }
             String name = type.eventClass().getName();
@@ -74,7 +76,8 @@ final class ClassSettings {
                 injection,
                 "The channel '" + channel + "' has no connector: set '" + MessagingKeys.channel(channel)
                         + "connector', such as outbox-kafka, or add an @Incoming consumer for local delivery.")));
-        Mistake.report(mistakes, config);
+        problems.attempt(() -> Mistake.report(mistakes, config));
+        problems.throwIfAny();
     }
 
     private static Mistake cannotFire(String classes, String injection, String fix) {

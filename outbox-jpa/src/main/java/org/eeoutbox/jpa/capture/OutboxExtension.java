@@ -1,23 +1,26 @@
 package org.eeoutbox.jpa.capture;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.jpa.wiring.MissingRelay;
 import org.eeoutbox.spi.ApplicationLoader;
 
@@ -35,6 +38,10 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         if (type.getAnnotatedType().getJavaClass().isAnnotationPresent(Outboxed.class)) {
             type.veto();
         }
+    }
+
+    void noteBean(@Observes ProcessBean<?> found) {
+        addBean(found.getBean());
     }
 
     void noteConsumers(@Observes ProcessManagedBean<?> bean) {
@@ -78,8 +85,9 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
 
     void register(@Observes AfterBeanDiscovery discovery) {
         ClassLoader loader = ApplicationLoader.of(OutboxExtension.class);
-        List<OutboxConfigurationException> problems = check(() -> PersistenceUnit.find(loader));
-        if (problems.isEmpty()) {
+        DeploymentReport report = DeploymentReport.of(discovery, OutboxExtension.class);
+        check(() -> PersistenceUnit.find(loader), report);
+        if (report.problems().isEmpty()) {
             discovery.addObserverMethod(new EventObserver(
                     false, EnclosedObservers.FIRST, event -> beforeObservers(event.getEvent(), () -> isOurs(event))));
             observe(discovery, false, capturesLast() ? EnclosedObservers.LAST : ObserverMethod.DEFAULT_PRIORITY);
@@ -91,8 +99,10 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
                             captureConfig().channels())
                     .ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         }
-        // Not later: other extensions start to work after the validation, and what they throw would hide ours.
-        problems.forEach(discovery::addDefinitionError);
+    }
+
+    void fail(@Observes @Priority(DeploymentReport.AFTER_THE_CHECKS) AfterBeanDiscovery discovery, BeanManager beans) {
+        DeploymentReport.failDiscovery(discovery, beans);
     }
 
     /**

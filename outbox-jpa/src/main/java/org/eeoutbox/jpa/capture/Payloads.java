@@ -9,12 +9,17 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.Problems;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.PayloadFormat;
+import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -36,6 +41,22 @@ final class Payloads {
         this.formats = formats;
         this.config = config;
         this.firedClasses = new FiredClassCheck(config);
+    }
+
+    /** Reads the application's settings and formats. */
+    static Payloads of(
+            PayloadSerializer serializer,
+            Optional<? extends PayloadProtector> protector,
+            Config config,
+            ClassLoader loader) {
+        ConfigReader settings = new ConfigReader(config);
+        MarkedContent sensitive = new MarkedContent(
+                Sensitive.class,
+                sensitiveClasses(config, loader),
+                settings.get(Setting.PAYLOAD_ENCRYPT_SIBLINGS).flag());
+        boolean strict = settings.get(Setting.PAYLOAD_STRICT).flag();
+        return new Payloads(
+                new Protection(serializer, protector, strict, sensitive), PayloadFormats.load(loader), config);
     }
 
     /** The names of the classes that the configuration marks as sensitive. A misspelt one would encrypt nothing, so it fails. */
@@ -60,10 +81,12 @@ final class Payloads {
     void check(EventType type) {
         Optional<Formatted> formatted = formatted(type);
         Protection protection = formatted.map(Formatted::protection).orElse(standard);
-        protection.check(type.eventClass());
+        Problems problems = new Problems();
+        problems.attempt(() -> protection.check(type.eventClass()));
         if (protection.writesWithJsonb()) {
-            firedClasses.check(type.eventClass());
+            problems.attempt(() -> firedClasses.check(type.eventClass()));
         }
+        problems.throwIfAny();
         if (PayloadFormats.kafkaSerializer(type.channel(), config).isEmpty()) {
             return;
         }

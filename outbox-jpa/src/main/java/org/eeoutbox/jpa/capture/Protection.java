@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.jpa.payload.ClassChecks;
 import org.eeoutbox.jpa.payload.ExposedFieldCheck;
@@ -91,10 +91,12 @@ final class Protection {
 
     /** Refuses a class of events at the start of the application. */
     void check(Class<?> eventClass) {
-        checks.deployed(eventClass);
-        sensitiveContent(eventClass).filter(found -> protecting.isEmpty()).ifPresent(found -> {
-            throw new OutboxConfigurationException(found + CURE);
-        });
+        Problems problems = new Problems();
+        problems.attempt(() -> checks.deployed(eventClass));
+        sensitiveContent(eventClass)
+                .filter(found -> protecting.isEmpty())
+                .ifPresent(found -> problems.add(found + CURE));
+        problems.throwIfAny();
     }
 
     /** Checks the first event of each class, once its payload has been written. */

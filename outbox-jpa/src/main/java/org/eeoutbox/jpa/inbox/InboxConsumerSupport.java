@@ -81,12 +81,12 @@ public class InboxConsumerSupport implements ConsumerSupport {
 
     @Override
     public List<String> readProblems(Type type, boolean writtenByJsonb) {
-        return reader.problems(type, writtenByJsonb);
+        return reader.readProblems(type, writtenByJsonb);
     }
 
     @Override
     public List<Mistake> readMistakes(Type type, Config config) {
-        return reader.mistakes(type, config);
+        return reader.readMistakes(type, config);
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -41,7 +42,6 @@ public class InboxDeployment {
             "io\\.smallrye\\.reactive\\.messaging\\.(MessageConverter|IncomingInterceptor|\\w+Decorator)");
 
     private final List<IdempotentMethod> methods = new ArrayList<>();
-    private final List<OutboxConfigurationException> problems = new ArrayList<>();
     private final Set<ConsumerSignature> signatures = new LinkedHashSet<>();
     private final Set<String> typedConsumers = new TreeSet<>();
     private Config config;
@@ -136,36 +136,36 @@ public class InboxDeployment {
     }
 
     /**
-     * Validates the {@code @Idempotent} methods and their settings, and returns the errors that must fail the
-     * deployment.
+     * Validates the {@code @Idempotent} methods and their settings, and adds what is wrong to the problems.
      *
      * @param dispatched whether the outbox calls a method itself, as a typed consumer
      */
-    public List<OutboxConfigurationException> check(Predicate<ConsumerSignature> dispatched) {
+    public void check(Predicate<ConsumerSignature> dispatched, Problems problems) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxDeployment.class));
         for (ConsumerSignature method : signatures) {
             if (dispatched.test(method)) {
-                attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));
+                problems.attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));
             } else {
-                attempt(() -> methods.add(IdempotentMethod.of(method)));
+                problems.attempt(() -> methods.add(IdempotentMethod.of(method)));
             }
         }
-        attempt(this::checkConsumers);
+        problems.attempt(this::checkConsumers);
         for (IdempotentMethod method : methods) {
             for (String channel : method.channels()) {
-                attempt(() -> new EventIdCheck(channel, config)
+                problems.attempt(() -> new EventIdCheck(channel, config)
                         .check(method, customized)
                         .forEach(InboxLog::warn));
             }
         }
-        attempt(() -> RetentionAdvice.of(config));
+        problems.attempt(() -> RetentionAdvice.of(config));
         for (String key : config.getPropertyNames()) {
             Optional<String> ordered = Setting.INBOX_ORDER.nameIn(key);
             String consumer = ordered.or(() -> Setting.INBOX_ABORTED_TRANSACTION.nameIn(key))
                     .orElse(null);
             if (consumer != null) {
                 InboxSettings settings = new InboxSettings(config);
-                attempt(ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
+                problems.attempt(
+                        ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
                 if (!consumers().contains(consumer)
                         && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
@@ -173,7 +173,6 @@ public class InboxDeployment {
                 }
             }
         }
-        return List.copyOf(problems);
     }
 
     /**
@@ -200,14 +199,6 @@ public class InboxDeployment {
         return method.method().getDeclaringClass().getName()
                 + '.'
                 + method.method().getName();
-    }
-
-    private void attempt(Runnable step) {
-        try {
-            step.run();
-        } catch (OutboxConfigurationException e) {
-            problems.add(e);
-        }
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
+import org.eeoutbox.internal.host.DeploymentReport;
 
 /** Feeds an {@link InboxDeployment} from CDI's events, and binds its interceptors. What is wrong fails the deployment. */
 public class InboxExtension extends InboxDeployment implements Extension {
@@ -47,8 +48,9 @@ public class InboxExtension extends InboxDeployment implements Extension {
     }
 
     void report(@Observes AfterBeanDiscovery discovery) {
-        check(method -> annotations.getOrDefault(method, List.of()).stream()
-                        .anyMatch(each -> each.annotationType() == Dispatched.class))
-                .forEach(discovery::addDefinitionError);
+        check(
+                method -> annotations.getOrDefault(method, List.of()).stream()
+                        .anyMatch(each -> each.annotationType() == Dispatched.class),
+                DeploymentReport.of(discovery, InboxExtension.class).problems());
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
@@ -43,10 +44,12 @@ public final class ClassChecks {
      * @throws OutboxConfigurationException in strict mode, if a payload would be incomplete
      */
     public void deployed(Class<?> eventClass) {
-        report(findings(eventClass), OutboxConfigurationException::new);
+        Problems problems = new Problems();
+        problems.attempt(() -> report(findings(eventClass), OutboxConfigurationException::new));
         if (eventClass.isSealed() && !eventClass.isEnum()) {
-            List.of(eventClass.getPermittedSubclasses()).forEach(this::deployed);
+            List.of(eventClass.getPermittedSubclasses()).forEach(each -> problems.attempt(() -> deployed(each)));
         }
+        problems.throwIfAny();
     }
 
     /**

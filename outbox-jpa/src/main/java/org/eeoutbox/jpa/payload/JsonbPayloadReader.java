@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Without Yasson, a record fails if Johnzon cannot read it, as when a component has a {@code @JsonbProperty}.
  */
-public final class JsonbPayloadReader {
+public final class JsonbPayloadReader implements ReadChecks {
 
     private final boolean johnzon;
     private final ProviderReader standard;
@@ -67,14 +68,16 @@ public final class JsonbPayloadReader {
      *
      * @param writtenByJsonb whether JSON-B writes the payloads from the same class, and so ignores Jackson's annotations too
      */
-    public List<String> problems(Type type, boolean writtenByJsonb) {
+    @Override
+    public List<String> readProblems(Type type, boolean writtenByJsonb) {
         return johnzon && JohnzonRules.needsJohnzon(type)
                 ? List.of()
                 : ConsumedClassCheck.problems(type, johnzon, writtenByJsonb);
     }
 
     /** Finds where a class without {@link #problems} still would not get what Jackson reads from another producer's payload. */
-    public List<Mistake> mistakes(Type type, Config config) {
+    @Override
+    public List<Mistake> readMistakes(Type type, Config config) {
         return johnzon && JohnzonRules.needsJohnzon(type)
                 ? List.of()
                 : ConsumedClassCheck.mistakes(type, johnzon, config);

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigApi;
+import org.eeoutbox.internal.config.Problems;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.jpa.guard.Component;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -84,10 +85,14 @@ public class ModuleExtension implements Extension {
         checkedModules.clear();
         Component.CDI.check(discovery.getClass());
         Component.APPLICATION.check(ModuleExtension.class);
-        hostProblem()
-                .or(() -> misplaced.stream().sorted().findFirst())
-                .or(() -> WarConfiguration.problem(ApplicationLoader.of(ModuleExtension.class)))
-                .ifPresent(problem -> discovery.addDefinitionError(new OutboxConfigurationException(problem)));
+        Problems problems =
+                DeploymentReport.of(discovery, ModuleExtension.class).problems();
+        // Which beans and files are misplaced depends on the host.
+        hostProblem().ifPresentOrElse(problems::add, () -> {
+            misplaced.stream().sorted().forEach(problems::add);
+            WarConfiguration.problem(ApplicationLoader.of(ModuleExtension.class))
+                    .ifPresent(problems::add);
+        });
     }
 
     private Optional<String> hostProblem() {

@@ -198,7 +198,7 @@ class ConsumedClassCheckTest {
                         .withStrictTypeChecking()
                         .isEqualTo(READER.read(row.json(), type)))
                 .isNotNull();
-        assertThat(READER.problems(type, false))
+        assertThat(READER.readProblems(type, false))
                 .singleElement()
                 .asString()
                 .contains(row.expected(), "org.eeoutbox:outbox-jackson");
@@ -210,7 +210,7 @@ class ConsumedClassCheckTest {
         Class<?> type = load(row.source());
 
         assertThatThrownBy(() -> READER.read(row.json(), type)).isInstanceOf(RuntimeException.class);
-        assertThat(READER.problems(type, true))
+        assertThat(READER.readProblems(type, true))
                 .singleElement()
                 .asString()
                 .contains(row.expected())
@@ -223,7 +223,7 @@ class ConsumedClassCheckTest {
         Class<?> type = load(row.source());
 
         assertThat(READER.read(row.json(), type)).extracting("n").hasToString(row.expected());
-        assertThat(READER.problems(type, false)).isEmpty();
+        assertThat(READER.readProblems(type, false)).isEmpty();
     }
 
     @Test
@@ -232,14 +232,14 @@ class ConsumedClassCheckTest {
         assertThatThrownBy(() -> READER.read("{\"n\":7}", unnamed)).hasMessageContaining("-parameters");
         assertThat(List.of(
                         ReadProblems.of(unnamed, unnamed.getName()).orElseThrow(),
-                        READER.problems(unnamed, true).get(0)))
+                        READER.readProblems(unnamed, true).get(0)))
                 .allSatisfy(advice -> assertThat(advice)
                         .contains("-parameters", "@JsonbProperty")
                         .doesNotContain("@JsonbCreator"));
 
         try (URLClassLoader recompiled = compile(folder, List.of(UNNAMED), "-parameters")) {
             Class<?> named = recompiled.loadClass(unnamed.getName());
-            assertThat(READER.problems(named, true)).isEmpty();
+            assertThat(READER.readProblems(named, true)).isEmpty();
             assertThat(READER.read("{\"n\":7}", named)).extracting("n").isEqualTo(7L);
         }
     }

@@ -11,7 +11,6 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
 import jakarta.persistence.EntityManagerFactory;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.persistence.GenerationSettings;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.capture.PersistenceUnit;
@@ -79,15 +79,14 @@ public class QuarkusDiscovery {
                 .forEach(type -> channels.addManagedBean(
                         requireNonNull(managed.get(type)), new ReflectedType<>(type, dispatched), false));
 
-        List<OutboxConfigurationException> problems = new ArrayList<>(channels.check());
-        problems.addAll(capture.check(() -> describe(unit)));
-        problems.addAll(inbox.check(signature ->
-                takenOver.stream().anyMatch(each -> each.signature().equals(signature))));
-        if (!problems.isEmpty()) {
-            throw new OutboxConfigurationException(
-                    problems.stream().map(Throwable::getMessage).distinct().collect(Collectors.joining("\n")),
-                    problems.get(0).getCause());
-        }
+        DeploymentReport report = new DeploymentReport(QuarkusDiscovery.class);
+        channels.check(report);
+        capture.check(() -> describe(unit), report);
+        inbox.check(
+                signature ->
+                        takenOver.stream().anyMatch(each -> each.signature().equals(signature)),
+                report.problems());
+        report.throwIfAny();
         built.takenOver().ifPresent(hidden -> requireAsBuilt(hidden, takenOver, classes));
         Unsupported.refuse(channels, beans);
         channels.open(beans);
@@ -98,6 +97,7 @@ public class QuarkusDiscovery {
         Map<Class<?>, Bean<?>> managed = new HashMap<>();
         for (Bean<?> bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {
             channels.addBean(bean);
+            capture.addBean(bean);
             inbox.addBean(bean);
             if (bean instanceof InjectableBean<?> own && own.getKind() == InjectableBean.Kind.CLASS) {
                 managed.put(bean.getBeanClass(), bean);

@@ -25,7 +25,7 @@ public class WithoutInbox {
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
                     case "readProblems" ->
-                        JsonbPayloadSerializer.reader().problems((Type) arguments[0], (boolean) arguments[1]);
+                        JsonbPayloadSerializer.reader().readProblems((Type) arguments[0], (boolean) arguments[1]);
                     case "compare" -> List.of();
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;

@@ -114,10 +114,10 @@ class JacksonComparisonTest {
     }
 
     private static String verdictOnReading(Class<?> type) {
-        if (!READER.problems(type, /* writtenByJsonb= */ false).isEmpty()) {
+        if (!READER.readProblems(type, /* writtenByJsonb= */ false).isEmpty()) {
             return "refused";
         }
-        return READER.mistakes(type, SET_4).isEmpty() ? "accepted" : "mistake";
+        return READER.readMistakes(type, SET_4).isEmpty() ? "accepted" : "mistake";
     }
 
     private static String verdictOnWriting(Class<?> type) {

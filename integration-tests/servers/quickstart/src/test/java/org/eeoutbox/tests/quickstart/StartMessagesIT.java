@@ -70,27 +70,53 @@ class StartMessagesIT {
         }
     }
 
-    /** Liberty keeps the EJB descriptors of a failed deployment, with their classes. */
     @Test
-    void libertyAsksForARestartAfterAFailedDeploymentIsCorrected() throws Exception {
-        try (AppServer server = Server.liberty(directory, xml -> xml).start()) {
-            assertThat(drop(server, withTimeout("60"))).contains("'outbox.consumer.orders.timeout' is '60'");
-
-            assertThat(drop(server, withTimeout("60s")))
-                    .contains("Restart the server")
-                    .doesNotContain("'outbox.relay'");
+    void libertyWithOnlyMicroProfileNamesAllMissingFeatures() throws Exception {
+        String features = "<feature>microProfile-6.1</feature><feature>persistence-3.1</feature>";
+        try (AppServer server = Server.liberty(
+                        directory, xml -> xml.replaceFirst("(?s)<feature>.*</feature>", features))
+                .start()) {
+            assertThat(drop(server, War.copy(GettingStarted.LOCAL_WAR, directory)))
+                    .contains("Add <feature>concurrent-3.0</feature> <feature>enterpriseBeansLite-4.0</feature> to");
         }
-        Server.LIBERTY.run(
-                withTimeout("60s").path(),
-                directory,
-                (uri, log) -> new ShopClient(uri.resolve("shop/api/")).assertDeliversWithWarnings(log));
     }
 
-    private War withTimeout(String value) throws IOException {
-        return War.copy(GettingStarted.LOCAL_WAR, directory.resolve(value))
-                .withResource(
-                        GettingStarted.CONFIG,
-                        "outbox.defaults=1\noutbox.schema=create\noutbox.consumer.orders.timeout=" + value);
+    @Test
+    void libertyWithEjbsButWithoutConcurrencyNamesTheFeatureAndNeedsNoRestart() throws Exception {
+        try (AppServer server = Server.liberty(directory, xml -> xml.replace("<feature>concurrent-3.0</feature>", ""))
+                .start()) {
+            assertThat(drop(server, War.copy(GettingStarted.LOCAL_WAR, directory)))
+                    .contains("Add <feature>concurrent-3.0</feature> to");
+
+            Path config = server.log().resolveSibling("../server.xml");
+            Files.writeString(
+                    config,
+                    Files.readString(config)
+                            .replace("<featureManager>", "<featureManager><feature>concurrent-3.0</feature>"));
+            server.awaitLog(0, "CWWKF0012I.*concurrent-3.0(?s:.*)CWWKF0008I");
+            assertThat(server.tryDeploy(War.copy(GettingStarted.LOCAL_WAR, directory)
+                            .withResource("edited.txt", "")
+                            .path()))
+                    .isTrue();
+        }
+    }
+
+    /** Liberty keeps the EJB classes of a deployment whose discovery has failed, unless the outbox releases them. */
+    @Test
+    void libertyNeedsNoRestartAfterADefinitionErrorOfTheApplication() throws Exception {
+        try (AppServer server = Server.liberty(directory, xml -> xml).start()) {
+            assertThat(drop(
+                            server,
+                            War.copy(GettingStarted.LOCAL_WAR, directory).withClass(TwoScopes.class)))
+                    .contains("DefinitionException");
+            War corrected = War.copy(GettingStarted.LOCAL_WAR, directory);
+
+            assertThat(drop(server, corrected))
+                    .contains("Deploy the application again")
+                    .doesNotContain("'outbox.relay'");
+            assertThat(server.tryDeploy(corrected.withResource("edited.txt", "").path()))
+                    .isTrue();
+        }
     }
 
     /** Returns what is logged until the application has started or failed. */
