@@ -12,11 +12,18 @@ public final class LibertyDeployment {
 
     /** Liberty shows an application only the APIs of the enabled features. */
     private static final Map<String, String> API_BY_FEATURE = Map.of(
-            "concurrent-3.0", "jakarta.enterprise.concurrent.ManagedThreadFactory",
-            "enterpriseBeansLite-4.0", "jakarta.ejb.TimerService",
-            "jsonb-3.0", "jakarta.json.bind.Jsonb",
-            "mpConfig-3.1", "org.eclipse.microprofile.config.Config",
-            "persistence-3.1", "jakarta.persistence.EntityManager");
+            "concurrent-3.0",
+            "jakarta.enterprise.concurrent.ManagedThreadFactory",
+            "enterpriseBeansLite-4.0",
+            "jakarta.ejb.TimerService",
+            "jsonb-3.0",
+            "jakarta.json.bind.Jsonb",
+            "mpConfig-3.1",
+            "org.eclipse.microprofile.config.Config",
+            "persistence-3.1",
+            "jakarta.persistence.EntityManager",
+            "servlet-6.0",
+            "jakarta.servlet.ServletContainerInitializer");
 
     private LibertyDeployment() {}
 

@@ -55,12 +55,16 @@ public class RelayExtension implements Extension {
     /** For the container. */
     public RelayExtension() {}
 
-    /** With EJBs but without Jakarta Concurrency, Weld fails to load the relay's EJB, and does not say what is missing. */
+    /**
+     * Without Concurrency the relay's EJB cannot be loaded, and without Servlet a WAR's initializer cannot. Liberty's messages do not
+     * say what is missing. If EJBs are missing too, {@link #check} names all features.
+     */
     void requireFeatures(@Observes BeforeBeanDiscovery discovery, BeanManager beans) {
         List<String> missing = LibertyDeployment.missingFeatures();
-        if (missing.contains("concurrent-3.0") && !missing.contains("enterpriseBeansLite-4.0") && !isOff()) {
+        boolean cannotLoad = missing.contains("concurrent-3.0") || (missing.contains("servlet-6.0") && hasWarRelay());
+        if (cannotLoad && !missing.contains("enterpriseBeansLite-4.0") && !isOff()) {
             LibertyDeployment.releaseEjbs(beans);
-            throw new OutboxConfigurationException("The outbox's relay needs Jakarta Concurrency. "
+            throw new OutboxConfigurationException("The server lacks features that the outbox needs. "
                     + LibertyDeployment.featureAdvice().orElseThrow());
         }
     }
@@ -90,8 +94,7 @@ public class RelayExtension implements Extension {
             undiscovered.notices().forEach(PendingLogMessage::log);
         }
         Problems problems = DeploymentReport.of(discovery, RelayExtension.class).problems();
-        if (HostLoaders.of(RelayExtension.class).isPresent()
-                && RelayExtension.class.getResource("WarRelay.class") != null) {
+        if (HostLoaders.of(RelayExtension.class).isPresent() && hasWarRelay()) {
             problems.add("The EAR has outbox-ejb-relay twice, with"
                     + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
                     + " org.eeoutbox:outbox-ejb-relay from the dependencies that 'mvn dependency:tree' shows with it.");
@@ -101,6 +104,10 @@ public class RelayExtension implements Extension {
         }
         outboxes.clear();
         relays.clear();
+    }
+
+    private static boolean hasWarRelay() {
+        return RelayExtension.class.getResource("WarRelay.class") != null;
     }
 
     private static boolean isOff() {

@@ -72,11 +72,11 @@ class DeploymentReportIT {
                 .until(() -> shop.get("orders/invoices").contains("19.99"));
     }
 
-    /** Returns the deployer's log entry, up to a stack trace or the timestamp of the next entry. */
+    /** Returns the deployer's log entry, up to a stack trace or the colour code or timestamp of the next entry. */
     private static String refusal(AppServer server, War war, String deployer) throws IOException {
         int from = server.logText().length();
         assertThat(server.tryDeploy(war.path())).isFalse();
-        String message = server.awaitLog(from, "(?s)" + deployer + ".*?\n(?=\tat |\\[?\\d+[-/:]|\\z)");
+        String message = server.awaitLog(from, "(?s)" + deployer + ".*?\n(?=\tat |\\e|\\[?\\d+[-/:]|\\z)");
         server.undeploy(war.path());
         return message;
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the start says about a beginner's mistakes, and about the server's private names. */
 class StartMessagesIT {
@@ -77,23 +78,25 @@ class StartMessagesIT {
                         directory, xml -> xml.replaceFirst("(?s)<feature>.*</feature>", features))
                 .start()) {
             assertThat(drop(server, War.copy(GettingStarted.LOCAL_WAR, directory)))
-                    .contains("Add <feature>concurrent-3.0</feature> <feature>enterpriseBeansLite-4.0</feature> to");
+                    .contains("Add <feature>concurrent-3.0</feature> <feature>enterpriseBeansLite-4.0</feature>"
+                            + " <feature>servlet-6.0</feature> to");
         }
     }
 
-    @Test
-    void libertyWithEjbsButWithoutConcurrencyNamesTheFeatureAndNeedsNoRestart() throws Exception {
-        try (AppServer server = Server.liberty(directory, xml -> xml.replace("<feature>concurrent-3.0</feature>", ""))
-                .start()) {
+    @ParameterizedTest
+    @ValueSource(strings = {"concurrent-3.0", "servlet-6.0"})
+    void libertyWithEjbsNamesAnotherMissingFeatureAndNeedsNoRestart(String name) throws Exception {
+        String feature = "<feature>" + name + "</feature>";
+        try (AppServer server =
+                Server.liberty(directory, xml -> xml.replace(feature, "")).start()) {
             assertThat(drop(server, War.copy(GettingStarted.LOCAL_WAR, directory)))
-                    .contains("Add <feature>concurrent-3.0</feature> to");
+                    .contains("Add " + feature + " to");
 
+            int from = server.logText().length();
             Path config = server.log().resolveSibling("../server.xml");
             Files.writeString(
-                    config,
-                    Files.readString(config)
-                            .replace("<featureManager>", "<featureManager><feature>concurrent-3.0</feature>"));
-            server.awaitLog(0, "CWWKF0012I.*concurrent-3.0(?s:.*)CWWKF0008I");
+                    config, Files.readString(config).replace("<featureManager>", "<featureManager>" + feature));
+            server.awaitLog(from, "CWWKF0012I.*" + name + "(?s:.*)CWWKF0008I");
             assertThat(server.tryDeploy(War.copy(GettingStarted.LOCAL_WAR, directory)
                             .withResource("edited.txt", "")
                             .path()))
