@@ -134,7 +134,8 @@ final class IdempotentMethod {
                         + " metadata of the connector, or the id itself as a String or UUID marked with @EventId"
                         + (signature.channels().isEmpty()
                                 ? ""
-                                : ". In a test, do not call the method, but inject TestOutbox and call receive(\""
+                                : ". A consumer whose only parameter is its event needs none."
+                                        + " In a test, do not call the method, but inject TestOutbox and call receive(\""
                                         + signature.channels().get(0) + "\", event)"));
     }
 
