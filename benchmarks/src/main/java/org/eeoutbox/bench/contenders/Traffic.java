@@ -1,0 +1,97 @@
+package org.eeoutbox.bench.contenders;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.eeoutbox.bench.harness.Failures;
+import org.eeoutbox.bench.harness.WarmUp;
+
+/** Events that a contender's application writes at steady rates, and what becomes of them. */
+public final class Traffic {
+
+    private final Phase warmUp;
+    private final Duration extension;
+    private final Failures failures;
+    private boolean warm;
+
+    /** So many events a second, for so long, and so many of them together in one transaction. */
+    public record Phase(int perSecond, int seconds, int together) {
+        public int events() {
+            return perSecond * seconds;
+        }
+
+        /** What is asked of the application that writes them. */
+        public String request(int first) {
+            return "write?first=" + first + "&events=" + events() + "&rate=" + perSecond + "&together=" + together;
+        }
+    }
+
+    /**
+     * Writes later.
+     *
+     * @param warmUp so slow that events leave one by one, and so many that a server has compiled this way too
+     * @param extension how much longer the warm-up may take while a compiler is busy
+     */
+    public Traffic(Phase warmUp, Duration extension, Failures failures) {
+        this.extension = extension;
+        this.warmUp = warmUp;
+        this.failures = failures;
+    }
+
+    /** Lets all write at the same time, if they have not done so yet. */
+    public void warmUp(Map<Writing, Topic> contenders) throws InterruptedException {
+        if (warm) {
+            return;
+        }
+        warm = true;
+        writeTogether(contenders, warmUp);
+        Phase step = new Phase(warmUp.perSecond(), Math.min(10, warmUp.seconds()), warmUp.together());
+        List<Long> pids = contenders.keySet().stream().map(Writing::pid).toList();
+        WarmUp.untilQuiet("single events", pids, extension, () -> writeTogether(contenders, step));
+    }
+
+    private void writeTogether(Map<Writing, Topic> contenders, Phase phase) throws InterruptedException {
+        ExecutorService writers = Executors.newCachedThreadPool();
+        try {
+            List<Callable<Boolean>> all = new ArrayList<>();
+            contenders.forEach((contender, topic) -> all.add(() -> failures.alone(contender.name(), () -> {
+                contender.lay(new Work(0, 1));
+                contender.go();
+                try {
+                    send(contender, topic, phase);
+                } finally {
+                    contender.halt();
+                }
+            })));
+            writers.invokeAll(all);
+        } finally {
+            writers.shutdownNow();
+        }
+    }
+
+    /**
+     * Writes in phases that follow one another, and waits until everything has arrived.
+     *
+     * @throws IllegalStateException if an event does not come
+     */
+    public Journeys send(Writing contender, Topic topic, Phase... phases) throws InterruptedException {
+        Arrivals arrivals =
+                topic.arrivals(Arrays.stream(phases).mapToInt(Phase::events).sum());
+        try {
+            StringBuilder committed = new StringBuilder();
+            int first = 0;
+            for (Phase phase : phases) {
+                committed.append(contender.write(first, phase)).append('\n');
+                first += phase.events();
+            }
+            return arrivals.since(committed.toString());
+        } finally {
+            arrivals.end();
+        }
+    }
+}

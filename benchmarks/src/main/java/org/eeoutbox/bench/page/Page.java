@@ -1,0 +1,45 @@
+package org.eeoutbox.bench.page;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eeoutbox.bench.cli.Subcommand;
+import org.eeoutbox.bench.report.RecordFile;
+import org.eeoutbox.bench.report.Report;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+
+/** Puts the figures of a recorded run into benchmarks/results.md, each part between its markers. */
+@Command(name = "page", header = "Regenerates benchmarks/results.md and its chart from benchmarks/recorded.json.")
+@NullMarked
+public final class Page implements Subcommand {
+
+    private static final Pattern PART =
+            Pattern.compile("(<!-- ([\\w@.]+)(?:: ([^\n]+))? -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+
+    @Override
+    public Integer call() throws IOException {
+        Path page = Path.of("benchmarks/results.md");
+        Report report = RecordFile.in(Path.of("benchmarks")).figures();
+        Files.writeString(page, render(Files.readString(page), report));
+        Files.writeString(page.resolveSibling("results.svg"), Chart.svg(report));
+        return 0;
+    }
+
+    static String render(String page, Report report) {
+        return PART.matcher(page)
+                .replaceAll(part -> Matcher.quoteReplacement(
+                        part.group(1) + "\n" + content(part, report).strip() + "\n\n" + part.group(4)));
+    }
+
+    /** A marker is {@code name}, or {@code name: column; column} to select columns. */
+    private static String content(MatchResult marker, Report report) {
+        String name = marker.group(2);
+        String selection = marker.group(3);
+        return selection == null ? report.part(name) : report.part(name, List.of(selection.split("; ", -1)));
+    }
+}

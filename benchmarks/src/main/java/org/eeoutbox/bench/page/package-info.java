@@ -1,0 +1,2 @@
+/** Renders the record into the manual. */
+package org.eeoutbox.bench.page;

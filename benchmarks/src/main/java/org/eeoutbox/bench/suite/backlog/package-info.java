@@ -1,0 +1,2 @@
+/** Compares the relay with another version's. */
+package org.eeoutbox.bench.suite.backlog;

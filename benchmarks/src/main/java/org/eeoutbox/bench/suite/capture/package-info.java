@@ -1,0 +1,2 @@
+/** Measures what an event adds to a transaction. */
+package org.eeoutbox.bench.suite.capture;

@@ -1,0 +1,2 @@
+/** Measures how fast a backlog is published. */
+package org.eeoutbox.bench.suite.drain;

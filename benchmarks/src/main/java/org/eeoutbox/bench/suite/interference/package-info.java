@@ -1,0 +1,2 @@
+/** Measures a drain's effect on the application. */
+package org.eeoutbox.bench.suite.interference;

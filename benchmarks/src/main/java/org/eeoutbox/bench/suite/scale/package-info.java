@@ -1,0 +1,2 @@
+/** Measures the relay and its statements on large tables. */
+package org.eeoutbox.bench.suite.scale;
