@@ -75,7 +75,7 @@ public final class JsonbPayloadReader implements ReadChecks {
                 : ConsumedClassCheck.problems(type, johnzon, writtenByJsonb);
     }
 
-    /** Finds where a class without {@link #problems} still would not get what Jackson reads from another producer's payload. */
+    /** Finds where a class without {@link #readProblems} still would not get what Jackson reads from another producer's payload. */
     @Override
     public List<Mistake> readMistakes(Type type, Config config) {
         return johnzon && JohnzonRules.needsJohnzon(type)

@@ -205,7 +205,8 @@ abstract class NodeReportContract extends CallJournalContract {
     }
 
     @Test
-    void aNodeLogsThatSomebodyElseHoldsPartitions() {
+    void aNodeLogsThatSomebodyElseHoldsPartitions() throws SQLException {
+        tables.execute("DELETE FROM outbox_node"); // Other tests leave nodes that write no report.
         List<String> lines = new ArrayList<>();
         Logger log = Logger.getLogger("org.eeoutbox.store");
         log.setFilter(line -> lines.add(new SimpleFormatter().formatMessage(line)));

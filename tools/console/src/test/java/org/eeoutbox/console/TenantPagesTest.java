@@ -64,7 +64,8 @@ class TenantPagesTest extends EmbeddedConsole {
             page = CLIENT.submit(page, fields);
             assertKeepsTheStore(page);
         }
-        assertThat(LISTED.audited()).anyMatch(name -> action.path().startsWith(name));
+        OperatorAction audited = action == OperatorAction.RETRY_FAILED ? OperatorAction.REPUBLISH : action;
+        assertThat(LISTED.audited()).anyMatch(name -> audited.path().startsWith(name));
 
         TenantStores.reset();
         assertThat(CLIENT.api(action.path(), inStore(action).values()).status()).isIn(200, 409);

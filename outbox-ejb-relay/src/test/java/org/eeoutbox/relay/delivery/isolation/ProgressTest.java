@@ -71,7 +71,7 @@ class ProgressTest {
             // Each retry ahead takes five times its own duration, and lets the calls finish that have begun by then.
             long turn = 5 * failure.millis / threads + success.millis;
             assertThat(node.longestOverdue).as("seed %d", seed).isLessThanOrEqualTo((poison + 1) * turn);
-            long firstCalls = (healthy * success.millis + 2 * poison * failure.millis) / threads;
+            long firstCalls = (healthy * success.millis + 2L * poison * failure.millis) / threads;
             assertThat(node.waits)
                     .as("seed %d", seed)
                     .hasSize(healthy)
