@@ -1,4 +1,4 @@
-/** What capture tells the relay, and what the relay tells the console. Not API. */
+/** What capture and the store tell the relay, and what the relay tells the console. Not API. */
 @NullMarked
 package org.eeoutbox.internal.relay;
 

@@ -321,6 +321,11 @@ final class Batch {
         return moreRows && readEvents > 0 && count(SendState.PUBLISHED) == readEvents;
     }
 
+    /** Whether the claim has published all that the shard had. */
+    boolean hasEmptiedShard() {
+        return !moreRows && count(SendState.PUBLISHED) == readEvents;
+    }
+
     boolean hasAbandoned() {
         return count(SendState.SUSPECTED) + count(SendState.UNAVAILABLE) > 0;
     }

@@ -1,11 +1,16 @@
 package org.eeoutbox.relay.engine;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.eeoutbox.internal.relay.JointClaims;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +65,17 @@ final class ClaimCycle {
         ClaimTransaction transaction = new ClaimTransaction(relay, ledger.reservations());
         sender.openWindow();
         try (transaction) {
-            // The destination works on one shard's events while the next shard is claimed.
-            for (Shard shard = first; shard != null; shard = nextShard(transaction)) {
-                claimAndSend(shard, transaction);
-                sender.receive();
+            if (first.isQuiet()
+                    && relay.store() instanceof JointClaims store
+                    && store.claimsJointly()
+                    && sizer.jointShards() > 1) {
+                claimQuietShards(first, store, transaction);
+            } else {
+                // The destination works on one shard's events while the next shard is claimed.
+                for (Shard shard = first; shard != null; shard = nextShard(transaction)) {
+                    claimAndSend(shard, transaction);
+                    sender.receive();
+                }
             }
             awaitAcks(transaction);
             settle(transaction);
@@ -77,6 +89,43 @@ final class ClaimCycle {
         return sender.untilWindowEnds(now()) > 0 && sizer.mayClaimAlso(transaction)
                 ? channel.takeAlso(now(), mailbox)
                 : null;
+    }
+
+    /** Claims the quiet shards that are ready now. One that becomes ready later would cost these another two round trips. */
+    private void claimQuietShards(Shard first, JointClaims store, ClaimTransaction transaction) {
+        List<Shard> shards = new ArrayList<>(List.of(first));
+        shards.addAll(channel.queue().takeQuiet(sizer.jointShards() - 1));
+        if (shards.size() == 1) {
+            claimAndSend(first, transaction);
+            return;
+        }
+        List<Batch> batches = shards.stream().map(ledger::open).toList();
+        Set<Chain> busy = new HashSet<>();
+        for (Shard shard : shards) {
+            shard.refusals++; // If the claim fails, each shard is next claimed by itself.
+            busy.addAll(ledger.busyChains(shard));
+        }
+        Limits limits = sizer.jointLimits();
+        Map<ShardId, Claim> claims = transaction.claimAll(store, batches, limits);
+        sender.openWindow();
+        failures = 0;
+        relay.health().answered();
+        for (Batch batch : batches) {
+            Claim claim = claims.get(batch.shard.id);
+            if (claim == null) {
+                relay.listeners().heldElsewhere(batch.shard.id);
+                ledger.close(batch);
+            } else {
+                sender.start(batch, load(batch, claim, busy, limits));
+            }
+        }
+    }
+
+    private List<Send> load(Batch batch, Claim claim, Set<Chain> busy, Limits limits) {
+        batch.shard.refusals = 0;
+        List<Send> heads = sender.load(batch, claim, busy, limits.rows());
+        sizer.claimed(batch.shard, batch.sendable(), claim.more());
+        return heads;
     }
 
     private void claimAndSend(Shard shard, ClaimTransaction transaction) {
@@ -102,9 +151,7 @@ final class ClaimCycle {
             failures = 0;
             relay.health().answered();
             if (claim.isPresent()) {
-                shard.refusals = 0;
-                heads = sender.load(batch, claim.get(), busy, limits.rows());
-                sizer.claimed(shard, batch.sendable(), claim.get().more());
+                heads = load(batch, claim.get(), busy, limits);
             }
         } finally {
             channel.endTurn();
@@ -128,7 +175,7 @@ final class ClaimCycle {
             mailbox.silence();
             sender.receive();
             transaction.batches().forEach(sender::sendReady);
-            transaction.settle(batch -> !batch.isBusy());
+            transaction.settleFinished();
             transaction.settleAhead();
             long now = now();
             if (sender.acks() != acks) {
@@ -138,7 +185,7 @@ final class ClaimCycle {
             long left = Math.min(sender.untilWindowEnds(now), relay.stop().remaining(now));
             if (channel.destination().tracksSends()
                     || channel.queue().untilNext(now) == 0
-                    || transaction.hasSettled()) {
+                    || transaction.hasFinishedWork()) {
                 left = Math.min(left, lastAckAt + maxAckGap(transaction) - now);
             }
             if (!transaction.isBusy() || left <= 0 || mustFreeConnection(now - lastAckAt >= POOL_CHECK_NANOS)) {
@@ -181,7 +228,7 @@ final class ClaimCycle {
     }
 
     private void settle(ClaimTransaction transaction) {
-        transaction.settle(batch -> true);
+        transaction.settleAll();
         for (Batch batch : transaction.batches()) {
             if (batch.count(SendState.SENT) > 0 && !channel.destination().tracksSends()) {
                 relay.listeners().holdEnded(batch.shard.id, batch.count(SendState.SENT));

@@ -21,6 +21,9 @@ final class ClaimSizer {
     /** More aggregates in flight make larger requests to the broker; other workers and nodes want shards too. */
     private static final int MAX_SHARDS = 4;
 
+    /** The rows of each shard in a joint claim. A shard with more is worth its own round trips. */
+    private static final int JOINT_ROWS = 64;
+
     /** A lone shard leaves this fraction of the memory, so that the worker can serve the others if its events are never acked. */
     private static final int RESERVE = 8;
 
@@ -60,6 +63,21 @@ final class ClaimSizer {
                 && transaction.events() < pacer.maxRows()
                 && transaction.batches().stream().noneMatch(Batch::hasAbandoned)
                 && !isProbing();
+    }
+
+    /**
+     * How many quiet shards may be claimed jointly; 0 if none. Local consumers and a rate limit take few events at once, so the
+     * locks of further shards would only keep other nodes from them.
+     */
+    int jointShards() {
+        boolean unlimited = channel.destination().capacity() == Destination.UNLIMITED
+                && !channel.shared().rate().applies();
+        return unlimited && !isProbing() ? room() / jointLimits().rows() : 0;
+    }
+
+    Limits jointLimits() {
+        return new Limits(
+                Math.min(JOINT_ROWS, config.batchSize()), config.batchBytes() - ledger.bytes(), config.maxHold());
     }
 
     /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
@@ -146,6 +164,7 @@ final class ClaimSizer {
         for (Batch batch : transaction.batches()) {
             Shard shard = batch.shard;
             shard.flowing = batch.isFlowing();
+            shard.emptied = batch.hasEmptiedShard() && batch.sendable() < JOINT_ROWS;
             if (shard.flowing) {
                 channel.frontier().advance(shard.id, batch.firstPosition, batch.lastPosition, batch.sendable(), now());
             } else {

@@ -1,13 +1,18 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.relay.JointClaims;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Limits;
+import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
 /** The claims that share one database transaction, which commits when the last is settled. Confined to one worker. */
@@ -19,6 +24,7 @@ final class ClaimTransaction implements AutoCloseable {
     private final RelayContext relay;
     private final Reservations reservations;
     private final List<Batch> batches = new ArrayList<>();
+    private final Set<Batch> joint = new HashSet<>();
     private final Map<Batch, Claim> open = new LinkedHashMap<>();
     private final Map<Batch, Integer> settledRows = new LinkedHashMap<>();
 
@@ -35,17 +41,47 @@ final class ClaimTransaction implements AutoCloseable {
         Optional<Claim> claim = open.isEmpty()
                 ? relay.store().claim(batch.shard.id, limits)
                 : open.values().iterator().next().claimAlso(batch.shard.id, limits);
-        if (claim.isPresent()) {
-            open.put(batch, claim.get());
-            batches.add(batch);
-            keptAliveAt = batch.openedAt;
-            batch.openedAt = batches.get(0).openedAt;
-        }
+        claim.ifPresent(present -> add(batch, present));
         return claim;
     }
 
+    /** Begins this transaction by claiming several batches' shards at once. Leaves out those that another relay holds. */
+    Map<ShardId, Claim> claimAll(JointClaims store, List<Batch> wanted, Limits limits) {
+        Map<ShardId, Claim> claims =
+                store.claimAll(wanted.stream().map(batch -> batch.shard.id).toList(), limits);
+        for (Batch batch : wanted) {
+            Claim claim = claims.get(batch.shard.id);
+            if (claim != null) {
+                add(batch, claim);
+                joint.add(batch);
+            }
+        }
+        return claims;
+    }
+
+    private void add(Batch batch, Claim claim) {
+        open.put(batch, claim);
+        batches.add(batch);
+        keptAliveAt = batch.openedAt;
+        batch.openedAt = batches.get(0).openedAt;
+    }
+
+    /** Settles the claims that await no ack, except for joint ones, which share a statement at the end. */
+    void settleFinished() {
+        settle(batch -> !batch.isBusy() && !joint.contains(batch));
+    }
+
+    void settleAll() {
+        if (!joint.isEmpty() && relay.store() instanceof JointClaims store) {
+            store.settleAhead(joint.stream()
+                    .collect(
+                            Collectors.toMap(open::get, batch -> batch.outcome().published())));
+        }
+        settle(batch -> true);
+    }
+
     /** Sends become final with the commit only: after a rollback the ledger settles them again. */
-    void settle(Predicate<Batch> which) {
+    private void settle(Predicate<Batch> which) {
         for (Batch batch : batches) {
             if (open.containsKey(batch) && which.test(batch)) {
                 reservations.claimEnds(batch);
@@ -82,8 +118,9 @@ final class ClaimTransaction implements AutoCloseable {
         return batches.stream().mapToInt(Batch::sendable).sum();
     }
 
-    boolean hasSettled() {
-        return settledAhead || !settledRows.isEmpty();
+    /** Whether finished work waits for this transaction's commit. */
+    boolean hasFinishedWork() {
+        return settledAhead || !settledRows.isEmpty() || joint.stream().anyMatch(batch -> !batch.isBusy());
     }
 
     boolean isBusy() {

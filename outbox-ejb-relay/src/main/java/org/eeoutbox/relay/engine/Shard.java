@@ -50,7 +50,15 @@ final class Shard {
     /** Whether its last claim published all its events, and left more; for its worker. */
     boolean flowing;
 
+    /** Whether its last claim emptied it of a few events and published them; for its worker. */
+    boolean emptied;
+
     Shard(ShardId id) {
         this.id = id;
+    }
+
+    /** Whether it probably has only a few events and no trouble, so that it can be claimed jointly with others. */
+    boolean isQuiet() {
+        return emptied && refusals == 0;
     }
 }

@@ -98,6 +98,18 @@ final class ShardQueue {
         return shard;
     }
 
+    /** Takes up to {@code most} ready shards that are {@linkplain Shard#isQuiet quiet}, for a worker that has just taken one. */
+    synchronized List<Shard> takeQuiet(int most) {
+        List<Shard> quiet =
+                ready.stream().filter(Shard::isQuiet).limit(Math.max(0, most)).toList();
+        for (Shard shard : quiet) {
+            ready.remove(shard);
+            shard.state = Shard.State.TAKEN;
+            shard.rungWhileTaken = false;
+        }
+        return quiet;
+    }
+
     /** Whether no shard waits to be taken, now or later. */
     synchronized boolean isEmpty() {
         return ready.isEmpty() && delayed.isEmpty() && again.isEmpty();

@@ -17,17 +17,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.JointClaims;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
 /** The contract of the store without a database: shard locks, order, the end of a hold, failures on demand. */
-final class InMemoryStore implements OutboxStore, Backlog {
+final class InMemoryStore implements OutboxStore, JointClaims, Backlog {
+
+    /** The number of shards that each joint claim has asked for. */
+    final List<Integer> jointClaims = new CopyOnWriteArrayList<>();
+
+    /** The number of events in each joint settlement. */
+    final List<Integer> jointSettlements = new CopyOnWriteArrayList<>();
 
     private record Row(
             OutboxEvent event, int attempts, Optional<RowFault> fault, boolean isWaiting, boolean afterLeftOut)
@@ -316,6 +324,27 @@ final class InMemoryStore implements OutboxStore, Backlog {
     @Override
     public Optional<Claim> claim(ShardId shard, Limits limits) {
         return claim(new Transaction(), shard, limits);
+    }
+
+    @Override
+    public boolean claimsJointly() {
+        return true;
+    }
+
+    @Override
+    public Map<ShardId, Claim> claimAll(List<ShardId> shards, Limits limits) {
+        jointClaims.add(shards.size());
+        Transaction transaction = new Transaction();
+        Limits ofEach = new Limits(limits.rows(), Math.max(1, limits.bytes() / shards.size()), limits.maxHold());
+        Map<ShardId, Claim> claimed = new HashMap<>();
+        shards.forEach(shard -> claim(transaction, shard, ofEach).ifPresent(claim -> claimed.put(shard, claim)));
+        return claimed;
+    }
+
+    @Override
+    public void settleAhead(Map<Claim, Collection<Claimed>> acked) {
+        jointSettlements.add(acked.values().stream().mapToInt(Collection::size).sum());
+        acked.forEach(Claim::settleAhead);
     }
 
     private Optional<Claim> claim(Transaction transaction, ShardId shard, Limits limits) {

@@ -26,9 +26,7 @@ public class ClaimReader {
     protected static final String ACTIVE = "c.paused_since IS NULL AND " + Publisher.RELAY.condition();
 
     /** What follows the select list of {@link #lock}; parameters: channel, shard. */
-    protected static final String ACTIVE_SHARD = " FROM outbox_shard s WHERE s.channel = ? AND s.shard = ?"
-            + " AND NOT EXISTS (SELECT 1 FROM outbox_channel c WHERE c.channel = s.channel"
-            + " AND (c.paused_since IS NOT NULL OR " + Publisher.EXTERNAL.condition() + "))";
+    protected static final String ACTIVE_SHARD = activeShards("?");
 
     /**
      * A locked shard.
@@ -86,6 +84,13 @@ public class ClaimReader {
                 .and(hasDueScheduled());
         return sql.list(
                 row -> new ShardId(row.getString(1), row.getInt(2)), Fragment.unionAll(List.of(shards, scheduled)));
+    }
+
+    /** Like {@link #ACTIVE_SHARD}, for the shards whose number equals an expression. */
+    protected static String activeShards(String number) {
+        return " FROM outbox_shard s WHERE s.channel = ? AND s.shard = " + number
+                + " AND NOT EXISTS (SELECT 1 FROM outbox_channel c WHERE c.channel = s.channel"
+                + " AND (c.paused_since IS NOT NULL OR " + Publisher.EXTERNAL.condition() + "))";
     }
 
     /** A condition for a waiting event that is due in shard {@code s}. */

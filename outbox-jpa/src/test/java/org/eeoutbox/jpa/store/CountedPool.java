@@ -17,10 +17,15 @@ final class CountedPool {
 
     private final DataSource database;
     private final AtomicInteger inUse = new AtomicInteger();
+    private final AtomicInteger statements = new AtomicInteger();
     private volatile String failing;
 
     CountedPool(DataSource database) {
         this.database = database;
+    }
+
+    int statements() {
+        return statements.get();
     }
 
     int inUse() {
@@ -45,6 +50,9 @@ final class CountedPool {
         return proxy(Connection.class, (handle, method, arguments) -> {
             if (method.getName().equals("close") && given.getAndSet(false)) {
                 inUse.decrementAndGet();
+            }
+            if (method.getName().endsWith("Statement")) {
+                statements.incrementAndGet();
             }
             if (failing != null
                     && method.getName().equals("prepareStatement")

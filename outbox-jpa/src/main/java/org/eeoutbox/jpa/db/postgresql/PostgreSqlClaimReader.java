@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.jpa.dialect.ClaimReader;
+import org.eeoutbox.jpa.dialect.JointReader;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -23,7 +24,7 @@ import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
 /** Reads each shard by its index and from its {@link LowerBounds lower bound}. */
-final class PostgreSqlClaimReader extends ClaimReader {
+final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
 
     /** When the server was started, and when it lost its statistics, as after a crash of one of its processes. */
     private static final String SERVER = "CONCAT(EXTRACT(epoch FROM pg_postmaster_start_time()), '/',"
@@ -118,23 +119,36 @@ final class PostgreSqlClaimReader extends ClaimReader {
         };
     }
 
-    /** The commit does not wait for the disk: after a crash, the events settled last are just published again. */
     @Override
     public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
+        return lockWhere(sql, shard.channel(), Fragment.of("?", shard.shard()), maxHold).stream()
+                .findFirst();
+    }
+
+    /** The subquery hides the array's length, for which the statement would be planned again each time. */
+    @Override
+    public List<Lock> lockAll(Sql sql, List<ShardId> shards, Duration maxHold) throws SQLException {
+        Fragment numbers = Fragment.of(
+                "ANY(CAST((SELECT CAST(? AS integer[])) AS integer[]))", array(sql, "integer", shards, ShardId::shard));
+        return lockWhere(sql, shards.get(0).channel(), numbers, maxHold);
+    }
+
+    /** The commit does not wait for the disk: after a crash, the events settled last are just published again. */
+    private List<Lock> lockWhere(Sql sql, String channel, Fragment number, Duration maxHold) throws SQLException {
         LowerBounds.Look look = bounds.look();
         String query = "SELECT s.blocked, " + hasDue() + ", " + BY_INDEX + idleLimit(maxHold)
                 + ", set_config('synchronous_commit', 'off', true)" + ", "
                 + (look == null ? SERVER + " AS server" : WRITERS)
-                + ACTIVE_SHARD + " FOR UPDATE OF s SKIP LOCKED";
+                + ", s.shard" + activeShards(number.text()) + " FOR UPDATE OF s SKIP LOCKED";
         Sql.Mapper<Lock> mapper = row -> {
             if (look != null) {
                 bounds.looked(look, row.getString("writers"));
             } else {
                 bounds.connectedTo(row.getString("server"));
             }
-            return new Lock(shard, row.getLong(1), row.getBoolean(2));
+            return new Lock(new ShardId(channel, row.getInt("shard")), row.getLong(1), row.getBoolean(2));
         };
-        return sql.first(mapper, query, shard.channel(), shard.shard());
+        return sql.list(mapper, query, channel, number.parameters()[0]);
     }
 
     @Override
@@ -143,10 +157,31 @@ final class PostgreSqlClaimReader extends ClaimReader {
         ShardId shard = lock.shard();
         LowerBounds.Bound bound = bounds.of(shard, lock.version());
         List<T> found = read(sql, shard, bound.from(), rows, bytes, columns, mapper);
+        raise(bound, found);
+        return new Page<>(found, found.size() == rows);
+    }
+
+    @Override
+    public <T extends Claimed> Map<ShardId, List<T>> eventsOfAll(
+            Sql sql, List<Lock> locks, int rows, long bytes, Function<ShardId, Sql.Mapper<T>> mappers)
+            throws SQLException {
+        List<LowerBounds.Bound> starts = locks.stream()
+                .map(lock -> bounds.of(lock.shard(), lock.version()))
+                .toList();
+        Map<ShardId, List<T>> found = SmallRows.readAll(sql, starts, rows, bytes / rows, mappers);
+        for (LowerBounds.Bound bound : starts) {
+            List<T> events = found.get(bound.shard());
+            if (events != null) {
+                raise(bound, events);
+            }
+        }
+        return found;
+    }
+
+    private void raise(LowerBounds.Bound bound, List<? extends Claimed> found) {
         long first = found.isEmpty() ? 0 : found.get(0).event().position();
         long last = found.isEmpty() ? 0 : found.get(found.size() - 1).event().position();
         bounds.read(bound, first, last);
-        return new Page<>(found, found.size() == rows);
     }
 
     private <T extends Claimed> List<T> read(

@@ -2,13 +2,18 @@ package org.eeoutbox.jpa.db.postgresql;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.eeoutbox.jpa.dialect.ClaimReader.Source;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.EventColumns;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,6 +32,10 @@ final class SmallRows {
                     .map(column -> column.equals("payload") ? SMALL_PAYLOAD : column)
                     .collect(Collectors.joining(", "))
             + ", " + Source.EVENTS.extra() + ", OCTET_LENGTH(payload) AS bytes";
+
+    private static final String OF_SEVERAL_SHARDS = "SELECT f.*, n.number"
+            + " FROM unnest(CAST(? AS integer[]), CAST(? AS bigint[])) n (number, low), LATERAL (" + SELECT
+            + " FROM outbox_event WHERE channel = ? AND shard = n.number AND position >= n.low ORDER BY position LIMIT ?) f";
 
     private SmallRows() {}
 
@@ -53,5 +62,37 @@ final class SmallRows {
                                 from,
                                 rows));
         return tooLarge[0] ? Optional.empty() : Optional.of(found);
+    }
+
+    /** The first rows of several shards of one channel, without the shards in which a payload has more than {@code share} bytes. */
+    static <T extends Claimed> Map<ShardId, List<T>> readAll(
+            Sql sql, List<LowerBounds.Bound> starts, int rows, long share, Function<ShardId, Sql.Mapper<T>> mappers)
+            throws SQLException {
+        String channel = starts.get(0).shard().channel();
+        Map<ShardId, List<T>> found = new HashMap<>();
+        Map<ShardId, Sql.Mapper<T>> used = new HashMap<>();
+        starts.forEach(start -> found.put(start.shard(), new ArrayList<>()));
+        Sql.RowHandler handler = row -> {
+            ShardId shard = new ShardId(channel, row.getInt("number"));
+            List<T> events = found.get(shard);
+            if (row.getLong("bytes") > share) {
+                found.remove(shard);
+            } else if (events != null) {
+                events.add(used.computeIfAbsent(shard, mappers).map(row));
+            }
+        };
+        sql.forEach(
+                handler,
+                OF_SEVERAL_SHARDS,
+                PostgreSqlClaimReader.array(
+                        sql, "integer", starts, start -> start.shard().shard()),
+                PostgreSqlClaimReader.array(sql, "bigint", starts, LowerBounds.Bound::from),
+                share,
+                channel,
+                rows);
+        found.values()
+                .forEach(events ->
+                        events.sort(Comparator.comparingLong(row -> row.event().position())));
+        return found;
     }
 }

@@ -103,7 +103,11 @@ final class JdbcClaim implements Claim {
             more = true;
             return;
         }
-        ClaimReader.Page<Row> page = claims.readPending(sql, lock, blocked, most, mostBytes);
+        addPending(claims.readPending(sql, lock, blocked, most, mostBytes));
+        more |= bytes >= limits.bytes();
+    }
+
+    void addPending(ClaimReader.Page<Row> page) {
         for (Row row : page.rows()) {
             if (row.isHeld()) {
                 held.add(row.event());
@@ -111,7 +115,11 @@ final class JdbcClaim implements Claim {
                 add(row);
             }
         }
-        more |= page.more() || bytes >= limits.bytes() || !held.isEmpty();
+        more |= page.more() || !held.isEmpty();
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     /** Makes the relay claim the shard again at once. */
@@ -142,11 +150,39 @@ final class JdbcClaim implements Claim {
      */
     @Override
     public void settleAhead(Collection<Claimed> acked) {
+        write(Outcome.published(takePlain(acked)), List.of());
+    }
+
+    /** Like {@link #settleAhead}, with one statement for several claims of one transaction. */
+    static void settleAllAhead(Map<Claim, Collection<Claimed>> acked) {
+        Map<JdbcClaim, List<Claimed>> plain = new HashMap<>();
+        acked.forEach((claim, rows) -> plain.put((JdbcClaim) claim, ((JdbcClaim) claim).takePlain(rows)));
+        List<OutboxEvent> events = plain.values().stream()
+                .flatMap(List::stream)
+                .map(Claimed::event)
+                .toList();
+        if (events.isEmpty()) {
+            return;
+        }
+        JdbcClaim any = plain.keySet().iterator().next();
+        String channel = any.shard.channel();
+        int left = any.transaction.change(
+                "settle events of " + channel, sql -> any.claims.settlePlain(sql, channel, events));
+        for (Map.Entry<JdbcClaim, List<Claimed>> each : plain.entrySet()) {
+            int share = Math.min(left, each.getValue().size());
+            each.getKey().found += share;
+            left -= share;
+        }
+    }
+
+    /** Returns the acked events that can be settled ahead and have not been, and leaves them out of the later settlement. */
+    private List<Claimed> takePlain(Collection<Claimed> acked) {
         requireOpen();
-        List<Claimed> plain =
-                acked.stream().filter(each -> ((Row) each).isPlain()).toList();
-        write(Outcome.published(plain), List.of());
+        List<Claimed> plain = acked.stream()
+                .filter(each -> ((Row) each).isPlain() && !settledAhead.contains(each))
+                .toList();
         settledAhead.addAll(plain);
+        return plain;
     }
 
     @Override

@@ -17,6 +17,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.JointClaims;
 import org.eeoutbox.internal.relay.StoreBusyException;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.Dialect;
@@ -43,7 +44,7 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 
 /** Polls, claims and settles events for the relay, by plain JDBC in local transactions at READ COMMITTED. */
-public final class JdbcOutboxStore implements OutboxStore {
+public final class JdbcOutboxStore implements OutboxStore, JointClaims {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
@@ -238,15 +239,37 @@ public final class JdbcOutboxStore implements OutboxStore {
 
     @Override
     public Optional<Claim> claim(ShardId shard, Limits limits) {
-        scheduled.releaseNext(
-                work -> transaction("release scheduled events of " + shard.channel(), work),
-                schema.dialect(),
-                shard.channel());
+        releaseScheduled(shard.channel());
         String what = "claim " + shard;
         RelayTransaction transaction = begin(what, limits.maxHold());
         Optional<Claim> claim = claims.claim(transaction, shard, limits);
         transaction.endUnlessClaimed(what);
         return claim;
+    }
+
+    @Override
+    public boolean claimsJointly() {
+        return claims.claimsJointly();
+    }
+
+    @Override
+    public Map<ShardId, Claim> claimAll(List<ShardId> ready, Limits limits) {
+        releaseScheduled(ready.get(0).channel());
+        String what = "claim " + ready;
+        RelayTransaction transaction = begin(what, limits.maxHold());
+        Map<ShardId, Claim> claimed = claims.claimAll(transaction, ready, limits);
+        transaction.endUnlessClaimed(what);
+        return claimed;
+    }
+
+    private void releaseScheduled(String channel) {
+        scheduled.releaseNext(
+                work -> transaction("release scheduled events of " + channel, work), schema.dialect(), channel);
+    }
+
+    @Override
+    public void settleAhead(Map<Claim, Collection<Claimed>> acked) {
+        JdbcClaim.settleAllAhead(acked);
     }
 
     @Override

@@ -188,6 +188,13 @@ public final class Transitions {
         return found + remove(WAITING, columns, waiting, history) + remove(PENDING, ALL, pending, history);
     }
 
+    /** Publishes {@linkplain Row#isPlain plain} events of several locked shards in one statement, and returns how many were still there. */
+    public static int publishPlain(Sql sql, Dialect dialect, List<OutboxEvent> acked, boolean history)
+            throws SQLException {
+        Fragment where = dialect.byIds(sql, acked);
+        return history ? dialect.moveToHistory(sql, PENDING, ALL, where) : dialect.delete(sql, PENDING, where);
+    }
+
     private int remove(String table, String columns, List<Row> events, boolean history) throws SQLException {
         if (events.isEmpty()) {
             return 0;
