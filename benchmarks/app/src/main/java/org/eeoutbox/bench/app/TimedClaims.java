@@ -9,7 +9,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.bench.kit.Payloads;
 import org.eeoutbox.bench.kit.Stage;
@@ -39,8 +41,10 @@ public class TimedClaims implements Extension {
     }
 
     private static <T> T timed(Class<T> type, Object target) {
+        // A baseline's store may lack an interface, so none is named here.
+        Class<?>[] types = target instanceof OutboxStore ? target.getClass().getInterfaces() : new Class<?>[] {type};
         return type.cast(Proxy.newProxyInstance(
-                TimedClaims.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                TimedClaims.class.getClassLoader(), types, (proxy, method, arguments) -> {
                     try {
                         return call(target, method, arguments);
                     } catch (InvocationTargetException e) {
@@ -56,26 +60,28 @@ public class TimedClaims implements Extension {
         }
         return switch (method.getName()) {
             case "getConnection", "forOneThread" -> timed(method.getReturnType(), method.invoke(target, arguments));
-            case "claim", "claimAlso" -> claim(target, method, arguments);
+            case "claim", "claimAlso", "claimAll" -> claim(target, method, arguments);
             default -> method.invoke(target, arguments);
         };
     }
 
-    private static Optional<Claim> claim(Object target, Method method, Object[] arguments)
-            throws ReflectiveOperationException {
+    private static Object claim(Object target, Method method, Object[] arguments) throws ReflectiveOperationException {
         long begun = StageTimes.now();
         List<Long> statements = new ArrayList<>();
         STATEMENTS.set(statements);
-        Optional<Claim> claim = ((Optional<?>) method.invoke(target, arguments)).map(Claim.class::cast);
+        Object result = method.invoke(target, arguments);
         STATEMENTS.remove();
         long read = StageTimes.now();
-        for (OutboxStore.Claimed row : claim.map(Claim::events).orElse(List.of())) {
+        Stream<?> claims =
+                result instanceof Map<?, ?> joint ? joint.values().stream() : ((Optional<?>) result).stream();
+        for (OutboxStore.Claimed row :
+                claims.flatMap(claim -> ((Claim) claim).events().stream()).toList()) {
             int event = Payloads.number(row.event().message().payload().orElseThrow());
             StageTimes.begin(event, Stage.CONNECTION, begun);
             StageTimes.begin(event, Stage.LOCK, statements.get(0));
             StageTimes.begin(event, Stage.READ, statements.get(Math.min(1, statements.size() - 1)));
             StageTimes.begin(event, Stage.SEND, read);
         }
-        return claim.map(each -> timed(Claim.class, each));
+        return result instanceof Optional<?> single ? single.map(each -> timed(Claim.class, each)) : result;
     }
 }
