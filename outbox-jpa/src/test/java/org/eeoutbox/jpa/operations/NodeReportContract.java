@@ -219,7 +219,7 @@ abstract class NodeReportContract extends CallJournalContract {
         }
 
         assertThat(lines)
-                .filteredOn(line -> line.startsWith("OUTBOX-233"))
+                .filteredOn(line -> line.startsWith("OUTBOX-136"))
                 .singleElement()
                 .asString()
                 .contains("4 of the 6 partitions of channel 'orders'");

@@ -59,7 +59,7 @@ final class SharedGroupLog {
     private static void warn(String channel, PartitionShare foreign) {
         LOG.log(
                 System.Logger.Level.WARNING,
-                "OUTBOX-233 Somebody else with the same group.id holds {0} of the {1} partitions of channel ''{2}'', so the"
+                "OUTBOX-136 Somebody else with the same group.id holds {0} of the {1} partitions of channel ''{2}'', so the"
                         + " consumers here miss those events. Give that application its own group. Then replay the events at"
                         + " their producer, from the time when it joined, which is usually a minute before this line.",
                 foreign.held(),
