@@ -266,10 +266,10 @@ public final class Lab implements AutoCloseable {
         return new Topic(broker, contender.topic());
     }
 
-    /** Another server on the database and topic of a contender, starting; the caller's to close. */
+    /** Another server with the application, database and topic of a contender, starting; the caller's to close. */
     public PayaraOutbox relayBeside(PayaraOutbox first, String name) {
         return new PayaraOutbox(
-                name, Map.of("bench.topic", first.topic()), false, first.database(), site, bootstrapServers);
+                name, Map.of("bench.topic", first.topic()), false, first.database(), first.site(), bootstrapServers);
     }
 
     /** An empty database with the outbox's tables. */

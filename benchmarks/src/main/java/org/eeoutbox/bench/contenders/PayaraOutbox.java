@@ -38,6 +38,7 @@ public final class PayaraOutbox implements Writing {
     private final boolean followsLog;
     private final Database database;
 
+    private final Lab.Site site;
     private final PayaraMicro server;
 
     /**
@@ -58,6 +59,7 @@ public final class PayaraOutbox implements Writing {
         this.configuration = configuration;
         this.followsLog = followsLog;
         this.database = database;
+        this.site = site;
 
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(site.directory().resolve(name))
@@ -79,6 +81,10 @@ public final class PayaraOutbox implements Writing {
         configuration.forEach(builder::systemProperty);
         site.jvm().forEach(builder::jvmArgument);
         server = builder.start();
+    }
+
+    Lab.Site site() {
+        return site;
     }
 
     public static JdbcResource pool(Database database) {

@@ -14,6 +14,7 @@ import org.eeoutbox.bench.cli.Subcommand;
 import org.eeoutbox.bench.contenders.Contender;
 import org.eeoutbox.bench.contenders.Distance;
 import org.eeoutbox.bench.contenders.Lab;
+import org.eeoutbox.bench.contenders.PayaraOutbox;
 import org.eeoutbox.bench.contenders.Topic;
 import org.eeoutbox.bench.contenders.Traffic;
 import org.eeoutbox.bench.contenders.Work;
@@ -25,6 +26,7 @@ import org.eeoutbox.bench.harness.WarmUp;
 import org.eeoutbox.bench.report.Report;
 import org.eeoutbox.bench.suite.compare.Plan;
 import org.eeoutbox.bench.suite.drain.Drain;
+import org.eeoutbox.bench.suite.drain.RelayGroup;
 import org.eeoutbox.bench.suite.interference.Interference;
 import org.eeoutbox.bench.suite.latency.Latency;
 import org.jspecify.annotations.NullMarked;
@@ -34,14 +36,15 @@ import picocli.CommandLine.Option;
 
 /** {@code bin/bench backlog}: the drain as ratios to another version, to Debezium, and to a database without a drain. */
 @Command(name = "backlog", header = "The relay's throughput and latency as ratios within one run.", description = """
-        Takes about 15 minutes with --baseline. Its rows:
+        Takes about 20 minutes with --baseline. Its rows:
           large    600,000 events on 128 MB of buffers and 1 GB of WAL,
                    compared with the baseline
           small    200,000 events that fit in the buffers, likewise
           single   one aggregate, compared with Debezium
           writers  external writers' throughput and p99 during a drain,
                    without and with outbox.relay.backlog-share
-          latency  p50 and p99 at each of --rates, compared with the baseline""")
+          latency  p50 and p99 at each of --rates, compared with the baseline
+          relays   like small, with two servers on each version's database""")
 @NullMarked
 public final class BacklogBenchmark implements Subcommand {
 
@@ -51,7 +54,8 @@ public final class BacklogBenchmark implements Subcommand {
         small,
         single,
         writers,
-        latency
+        latency,
+        relays
     }
 
     private static final String OUTBOX = "outbox";
@@ -176,6 +180,7 @@ public final class BacklogBenchmark implements Subcommand {
             case single -> List.of(single(drain(lab, DEBEZIUM)));
             case writers -> List.of(writers(lab));
             case latency -> latency(lab);
+            case relays -> List.of(twoRelays(lab));
         };
     }
 
@@ -194,6 +199,28 @@ public final class BacklogBenchmark implements Subcommand {
         drain.measure(table, work, rounds);
         ratio("events/s at " + work.size() + " events / the baseline's", table, BASELINE, Drain.RATE);
         return table;
+    }
+
+    private Table twoRelays(Lab lab) throws InterruptedException {
+        Map<Contender, Topic> pairs = new LinkedHashMap<>();
+        List<PayaraOutbox> added = new ArrayList<>();
+        try {
+            outboxAnd(lab, BASELINE).forEach((first, topic) -> {
+                PayaraOutbox second = lab.relayBeside((PayaraOutbox) first, first.name() + "-second");
+                added.add(second);
+                pairs.put(new RelayGroup(first.name(), List.of(first, second)), topic);
+            });
+            added.forEach(PayaraOutbox::awaitReady);
+            Drain drain = new Drain(pairs, lab.broker(), failures);
+            Work work = work(200_000, AGGREGATES);
+            drain.warmUpUntilQuiet(work, WarmUp.limit(quick));
+            Table table = new Table("Two relays draining " + work, "version");
+            drain.measure(table, work, rounds);
+            ratio("events/s of two relays / the baseline's", table, BASELINE, Drain.RATE);
+            return table;
+        } finally {
+            added.forEach(PayaraOutbox::close);
+        }
     }
 
     private Table single(Drain drain) throws InterruptedException {

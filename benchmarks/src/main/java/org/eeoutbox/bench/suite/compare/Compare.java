@@ -156,7 +156,8 @@ public final class Compare implements Subcommand {
             lab.describe(report);
             System.out.print(report.setup());
             Run run = new Run(lab, plan, report, failures, begin);
-            if (!names.isEmpty()) {
+            // Latency has a warm-up of its own, and uses no backlogs.
+            if (!names.isEmpty() && !tables.equals(Set.of(Kind.latency))) {
                 run.warmUp();
             }
             for (Kind kind : tables()) {

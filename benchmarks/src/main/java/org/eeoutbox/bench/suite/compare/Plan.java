@@ -81,7 +81,7 @@ public record Plan(
                 5_000_000,
                 new Traffic.Phase(300, 70, 1),
                 10,
-                List.of(200, 1_000),
+                List.of(20, 200, 500, 1_000),
                 new Stress(7, 3, 20, 12));
     }
 

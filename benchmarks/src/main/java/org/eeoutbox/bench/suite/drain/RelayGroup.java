@@ -11,19 +11,21 @@ import org.jspecify.annotations.NullMarked;
 
 /** Servers that share one database and topic, measured as one contender. It does not own them. */
 @NullMarked
-final class RelayGroup implements Contender {
+public final class RelayGroup implements Contender {
 
+    private final String name;
     private final List<Contender> servers;
     private final Contender first;
 
-    RelayGroup(List<? extends Contender> servers) {
+    public RelayGroup(String name, List<? extends Contender> servers) {
+        this.name = name;
         this.servers = List.copyOf(servers);
         first = servers.get(0);
     }
 
     @Override
     public String name() {
-        return servers.size() == 1 ? "1 relay" : servers.size() + " relays";
+        return name;
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class Relays {
     }
 
     private Drain drain(List<PayaraOutbox> servers) {
-        return new Drain(Map.of(new RelayGroup(servers), topic), lab.broker(), failures);
+        String name = servers.size() == 1 ? "1 relay" : servers.size() + " relays";
+        return new Drain(Map.of(new RelayGroup(name, servers), topic), lab.broker(), failures);
     }
 
     private static void shrink(List<PayaraOutbox> servers, int count) {
