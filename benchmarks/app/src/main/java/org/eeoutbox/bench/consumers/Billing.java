@@ -82,6 +82,13 @@ public class Billing {
         bill(event);
     }
 
+    /** Through outbox-kafka, on a channel that sets no concurrency. */
+    @Incoming("own-default")
+    @Idempotent("own-default")
+    public void ownDefault(OrderPlaced event) {
+        bill(event);
+    }
+
     /** Through outbox-kafka, in batches. */
     @Incoming("own-batched")
     @Idempotent("own-batched")

@@ -9,12 +9,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.Producer;
 import org.eeoutbox.bench.cli.Checkout;
 import org.eeoutbox.bench.cli.Subcommand;
@@ -39,9 +37,11 @@ import picocli.CommandLine.Option;
 
 /** {@code bin/bench consumers}: the {@link Target}s, concurrency and connectors on Kafka, and heap by backlog. */
 @Command(name = "consumers", header = "Throughput and latency of consumers.", description = """
-        Fails if an effect is missing, repeated or out of order. --baseline needs --tables local, and
-        compares the servers' CPU time per event. Its tables:
-          local          local delivery and Spring Modulith's listeners
+        Fails if an effect is missing, repeated or out of order. --baseline needs --tables local, for
+        the servers' CPU time per event, or defaults, for their throughput. Its tables:
+          defaults       local and Kafka consumers on the defaults, and
+                         Spring Modulith's listeners
+          local          local delivery on eight threads, like those listeners
           batches        local delivery with batch-size 50 and 1
           kafka-batches  the same from Kafka
           failures       batches with one failing event in a hundred
@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
           latency        from commit to effect with batch-size 50 and 1
           namastack      local delivery and namastack-outbox's handlers,
                          each with and without an inbox
-          targets        the seven above, which print their ratios beside
+          targets        the eight above, which print their ratios beside
                          the targets
           first-minute   local delivery and Spring Modulith in new JVMs,
                          without a warm-up; about 3 minutes per round
@@ -67,6 +67,7 @@ public final class Consumers implements Subcommand {
     private static final String WAR = Checkout.APP + "/target/bench-consumers.war";
     private static final String KAFKA_QUICKSTART = "integration-tests/servers/quickstart";
     private static final List<String> TABLES = List.of(
+            Target.DEFAULTS,
             "local",
             "kafka",
             "heap",
@@ -93,8 +94,7 @@ public final class Consumers implements Subcommand {
     @Option(names = "--jvm", paramLabel = "OPTION", description = "An option of the server's JVM; repeatable.")
     private List<String> jvm = new ArrayList<>();
 
-    /** All backlogs are proportional to it. */
-    @Option(names = "--aggregates", hidden = true)
+    @Option(names = "--aggregates", paramLabel = "N", description = "Scales all backlogs (default 1000).")
     private int aggregates = 1_000;
 
     @Option(names = "--warm-up", hidden = true)
@@ -110,11 +110,13 @@ public final class Consumers implements Subcommand {
     public void validate() {
         Subcommand.requireKnown("--tables", tables, TABLES);
         Checkout.requireBuilt("--baseline", baselineCheckout, WAR);
-        boolean onlyLocal =
-                tables.contains("local") && List.of("local", FirstMinute.TABLE).containsAll(tables);
-        if (baselineCheckout != null && !onlyLocal) {
+        List<String> paired = tables.stream()
+                .filter(table -> !table.equals(FirstMinute.TABLE))
+                .toList();
+        if (baselineCheckout != null
+                && (paired.isEmpty() || !List.of("local", Target.DEFAULTS).containsAll(paired))) {
             throw new IllegalArgumentException(
-                    "--baseline needs --tables local, so that both servers do the same work; only first-minute may be added");
+                    "--baseline needs --tables local or defaults, so that both servers do the same work; only first-minute may be added");
         }
     }
 
@@ -147,7 +149,8 @@ public final class Consumers implements Subcommand {
             Report setup = new Report();
             lab.describe(setup);
             System.out.println(setup.setup());
-            Map<String, String> configuration = configuration(lab);
+            ServerSettings settings = new ServerSettings(lab, Target.variants(selected()), tables);
+            Map<String, String> configuration = settings.own();
             if (tables.contains(FirstMinute.TABLE)) {
                 System.out.println(new FirstMinute(lab, configuration, backlog(), firstMinute).measure(rounds));
             }
@@ -155,7 +158,8 @@ public final class Consumers implements Subcommand {
                 try (PayaraOutbox server = lab.configured("outbox", configuration);
                         PayaraOutbox baseline = baselineCheckout == null
                                 ? null
-                                : lab.server("baseline", baselineCheckout.resolve(WAR), configuration);
+                                : lab.server(
+                                        "baseline", baselineCheckout.resolve(WAR), settings.baseline(configuration));
                         Producer<String, String> producer = KafkaFeed.producer(lab.kafka())) {
                     server.awaitReady();
                     measure(lab, server, baseline, producer);
@@ -179,43 +183,15 @@ public final class Consumers implements Subcommand {
                 .toList();
     }
 
-    private Map<String, String> configuration(Lab lab) {
-        Map<String, String> configuration = new HashMap<>();
-        // A baseline may be release 10, which lacks set 5.
-        configuration.put("outbox.defaults", baselineCheckout == null ? "5" : "4");
-        Stream.of(Variant.values()).forEach(variant -> configuration.putAll(variant.configure(lab)));
-        configuration.put(
-                "outbox.channels",
-                Stream.of(Variant.values())
-                        .filter(Variant::isLocalChannel)
-                        .filter(variant -> baselineCheckout == null || !variant.isOnlyForNamastack())
-                        .map(Variant::channel)
-                        .collect(Collectors.joining(",")));
-        configuration.putAll(KafkaFeed.channel(lab, "serial", 1));
-        configuration.putAll(KafkaFeed.channel(lab, "concurrent", KAFKA_THREADS));
-        configuration.putAll(KafkaFeed.channel(lab, "fast", KAFKA_THREADS));
-        configuration.putAll(KafkaFeed.channel(lab, "own-single", 0, "outbox-kafka"));
-        configuration.putAll(KafkaFeed.channel(lab, "single", 0, "smallrye-kafka"));
-        boolean connectors = tables.contains("connectors");
-        Map.ofEntries(
-                        Map.entry(Variant.KAFKA.channel(), connectors || needs(Variant.KAFKA)),
-                        Map.entry(Variant.KAFKA_BATCHED.channel(), needs(Variant.KAFKA_BATCHED)),
-                        Map.entry("own-single", connectors),
-                        Map.entry("single", connectors))
-                .forEach((channel, enabled) ->
-                        configuration.put("mp.messaging.incoming." + channel + ".enabled", enabled.toString()));
-        return configuration;
-    }
-
     private void measure(
             Lab lab, PayaraOutbox server, @Nullable PayaraOutbox baseline, Producer<String, String> producer)
             throws SQLException, InterruptedException, IOException {
         Database database = server.database();
         Effects effects = new Effects(database);
-        Map<Variant, MeasuredConsumer> variants = variants(server, producer, effects);
+        Map<Variant, MeasuredConsumer> variants = variants(server, producer, effects, each -> !each.isBaseline());
         if (baseline != null) {
             baseline.awaitReady();
-            variants.put(Variant.BASELINE, MeasuredConsumer.local(baseline, Variant.BASELINE));
+            variants.putAll(variants(baseline, producer, new Effects(baseline.database()), Variant::isBaseline));
         }
         var serial =
                 new MeasuredConsumer("concurrency 1", server, new KafkaFeed(producer, "serial", database), effects);
@@ -258,14 +234,14 @@ public final class Consumers implements Subcommand {
 
     /** Those in the server. A feed counts its channel's sequences, so all tables share it. */
     private static Map<Variant, MeasuredConsumer> variants(
-            PayaraOutbox server, Producer<String, String> producer, Effects effects) {
+            PayaraOutbox server, Producer<String, String> producer, Effects effects, Predicate<Variant> inServer) {
         Map<Variant, MeasuredConsumer> consumers = new EnumMap<>(Variant.class);
         for (Variant variant : Variant.values()) {
-            if (variant.isPeer() || variant == Variant.BASELINE) {
+            if (variant.isPeer() || !inServer.test(variant)) {
                 continue;
             }
             Feed feed = variant.readsKafka()
-                    ? new KafkaFeed(producer, variant.channel(), server.database())
+                    ? new KafkaFeed(producer, variant.topic(), server.database())
                     : new LocalFeed(server, effects, variant);
             consumers.put(variant, new MeasuredConsumer(variant.row(), server, feed, effects));
         }
@@ -295,13 +271,9 @@ public final class Consumers implements Subcommand {
     private List<Target> selected() {
         List<Target> targets = new ArrayList<>(Target.selectedBy(tables));
         if (baselineCheckout != null) {
-            targets.add(Target.CPU);
+            targets.addAll(Target.ofBaseline(tables));
         }
         return targets;
-    }
-
-    private boolean needs(Variant variant) {
-        return Target.variants(selected()).contains(variant);
     }
 
     private void kafka(Lab lab, MeasuredConsumer concurrent, MeasuredConsumer serial, MeasuredConsumer fast)

@@ -52,27 +52,19 @@ final class KafkaFeed implements Feed {
     }
 
     /** Creates the topic of an incoming channel, and returns the channel's configuration. */
-    static Map<String, String> channel(Lab lab, String name, int concurrency) {
-        lab.kafka().createTopic(name, Topic.PARTITIONS);
+    static Map<String, String> channel(Lab lab, String name, String topic, String connector) {
+        lab.kafka().createTopic(topic, Topic.PARTITIONS);
         String prefix = "mp.messaging.incoming." + name + ".";
-        return Map.ofEntries(
-                Map.entry(prefix + "connector", "smallrye-kafka"),
-                Map.entry(prefix + "bootstrap.servers", lab.bootstrapServers()),
-                Map.entry(prefix + "group.id", name),
-                // Kafka's default, which is faster than the one that the outbox gives this connector.
-                Map.entry(prefix + "max.poll.records", "500"),
-                Map.entry(prefix + "isolation.level", "read_committed"),
-                Map.entry("outbox.consumer." + name + ".concurrency", Integer.toString(concurrency)));
-    }
-
-    /** The same for one connector. A concurrency of 0 leaves it unset, which is one event at a time. */
-    static Map<String, String> channel(Lab lab, String name, int concurrency, String connector) {
-        Map<String, String> configuration = new HashMap<>(channel(lab, name, concurrency));
-        configuration.put("mp.messaging.incoming." + name + ".connector", connector);
-        if (!connector.equals("smallrye-kafka")) {
-            configuration.remove("mp.messaging.incoming." + name + ".max.poll.records");
+        Map<String, String> configuration = new HashMap<>();
+        configuration.put(prefix + "connector", connector);
+        configuration.put(prefix + "bootstrap.servers", lab.bootstrapServers());
+        configuration.put(prefix + "topic", topic);
+        configuration.put(prefix + "group.id", topic);
+        configuration.put(prefix + "isolation.level", "read_committed");
+        if (connector.equals("smallrye-kafka")) {
+            // Kafka's default, which is faster than the one that the outbox gives this connector.
+            configuration.put(prefix + "max.poll.records", "500");
         }
-        configuration.remove("outbox.consumer." + name + ".concurrency", "0");
         return configuration;
     }
 

@@ -1,12 +1,16 @@
 package org.eeoutbox.bench.suite.consumers;
 
 import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE;
+import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_DEFAULT;
+import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_KAFKA;
+import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_KAFKA_DEFAULT;
 import static org.eeoutbox.bench.suite.consumers.Variant.BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.DEFAULT_CONCURRENCY;
 import static org.eeoutbox.bench.suite.consumers.Variant.FAILING;
 import static org.eeoutbox.bench.suite.consumers.Variant.FAILING_BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_BATCHED;
+import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_DEFAULT;
 import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL;
 import static org.eeoutbox.bench.suite.consumers.Variant.MODULITH;
 import static org.eeoutbox.bench.suite.consumers.Variant.NAMASTACK;
@@ -37,8 +41,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Target(String label, Variant subject, Variant baseline, double bound, List<String> tables) {
 
-    /** The name in {@code --tables} that selects every target of the warm server, apart from {@link #CPU}. */
+    /** The name in {@code --tables} that selects every target of the warm server, apart from a baseline's. */
     static final String EVERY = "targets";
+
+    static final String DEFAULTS = "defaults";
 
     /** The start of a Markdown table of ratios. */
     static final String HEADING = "| ratio | measured | target | result |\n|---|---|---|---|";
@@ -49,11 +55,13 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
 
     /** Selected by {@code --baseline}. */
     static final Target CPU =
-            new Target("the server's CPU per local event / the baseline's", LOCAL, BASELINE, 0.9, List.of());
+            new Target("the server's CPU per local event / the baseline's", LOCAL, BASELINE, 0.9, List.of("local"));
 
     private static final String LATENCY = "latency";
 
     private static final List<Target> ALL = List.of(
+            defaults("local delivery / Spring Modulith", DEFAULT_CONCURRENCY, MODULITH, 2),
+            defaults("from Kafka / local", KAFKA_DEFAULT, DEFAULT_CONCURRENCY, 0.8),
             new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
             new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
             namastack("an inbox on both sides", LOCAL, NAMASTACK_WITH_INBOX),
@@ -68,6 +76,22 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
             new Target("`on-failure=park` / `retry`", LOCAL, RETRYING, 0.95, List.of("quarantine")),
             new Target("`batch-size=50` / 1, with 1% failing", FAILING_BATCHED, FAILING, 1, List.of("failures")),
             new Target("p50 from commit to effect, `batch-size=50` / 1", BATCHED, LOCAL, 1.1, List.of(LATENCY)));
+
+    private static final List<Target> OF_BASELINE = List.of(
+            CPU,
+            defaults("local delivery / the baseline's", DEFAULT_CONCURRENCY, BASELINE_DEFAULT, 1.8),
+            defaults("from Kafka / the baseline's", KAFKA_DEFAULT, BASELINE_KAFKA_DEFAULT, 3),
+            defaults("from Kafka / the baseline's with `concurrency=4`", KAFKA_DEFAULT, BASELINE_KAFKA, 1));
+
+    private static Target defaults(String ratio, Variant subject, Variant baseline, double bound) {
+        return new Target("on the defaults, " + ratio, subject, baseline, bound, List.of(DEFAULTS));
+    }
+
+    static List<Target> ofBaseline(List<String> tables) {
+        return OF_BASELINE.stream()
+                .filter(target -> tables.containsAll(target.tables))
+                .toList();
+    }
 
     private static Target namastack(String work, Variant own, Variant peer) {
         return new Target("local delivery / namastack-outbox, " + work, own, peer, 1, List.of(Consumers.NAMASTACK));

@@ -57,7 +57,7 @@ final class TargetRun {
             }
         }
         if (namastack.isEmpty()) {
-            int servers = targets.contains(Target.CPU) ? 2 : 1;
+            int servers = Target.variants(targets).stream().anyMatch(Variant::isBaseline) ? 2 : 1;
             warmUpByTime(own, time.multipliedBy(servers));
         } else {
             warmUpByEvents(namastack);

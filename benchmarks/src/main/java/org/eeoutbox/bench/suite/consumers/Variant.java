@@ -1,6 +1,5 @@
 package org.eeoutbox.bench.suite.consumers;
 
-import java.util.HashMap;
 import java.util.Map;
 import org.eeoutbox.bench.contenders.Lab;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +14,7 @@ enum Variant {
     MODULITH("Spring Modulith", ""),
     WITHOUT_INBOX("local, without the inbox", "without-inbox"),
     NAMASTACK("namastack-outbox", ""),
+    BASELINE_DEFAULT("the baseline, local, default concurrency", "default-concurrency"),
     DEFAULT_CONCURRENCY("local, default concurrency", "default-concurrency"),
     NAMASTACK_WITH_INBOX("namastack-outbox with an inbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
@@ -23,6 +23,9 @@ enum Variant {
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
+    BASELINE_KAFKA_DEFAULT("the baseline, Kafka, default concurrency", "own-single"),
+    KAFKA_DEFAULT("Kafka, default concurrency", "own-default"),
+    BASELINE_KAFKA("the baseline, Kafka, `concurrency=4`", "own"),
     KAFKA("Kafka", "own"),
     KAFKA_BATCHED("Kafka, `batch-size=50`", "own-batched");
 
@@ -53,32 +56,43 @@ enum Variant {
         return this == MODULITH || this == NAMASTACK || this == NAMASTACK_WITH_INBOX;
     }
 
-    /** The application of a baseline may have no consumer for such a channel. */
-    boolean isOnlyForNamastack() {
-        return this == WITHOUT_INBOX || this == DEFAULT_CONCURRENCY;
+    boolean isBaseline() {
+        return name().startsWith("BASELINE");
     }
 
     boolean readsKafka() {
-        return this == KAFKA || this == KAFKA_BATCHED;
+        return name().contains("KAFKA");
     }
 
     boolean isLocalChannel() {
-        return !isPeer() && this != BASELINE && !readsKafka();
+        return !isPeer() && !readsKafka();
+    }
+
+    String topic() {
+        return isBaseline() ? "baseline-" + channel : channel;
+    }
+
+    /** 0 if the channel sets none. */
+    private int concurrency() {
+        return switch (this) {
+            case DEFAULT_CONCURRENCY, KAFKA_DEFAULT, BASELINE_DEFAULT, BASELINE_KAFKA_DEFAULT -> 0;
+            case BASELINE_KAFKA -> 4;
+            default -> readsKafka() ? KAFKA_THREADS : LOCAL_THREADS;
+        };
     }
 
     boolean hasFailures() {
         return this == FAILING || this == FAILING_BATCHED;
     }
 
-    /** Creates its topic if it has one, and returns its part of the server's configuration. */
-    Map<String, String> configure(Lab lab) {
-        Map<String, String> configuration = new HashMap<>();
+    /** Creates its topic if it has one, and sets its part of the server's configuration. */
+    void configure(Lab lab, Map<String, String> configuration) {
         String prefix = "outbox.consumer." + channel + ".";
         if (readsKafka()) {
-            configuration.putAll(KafkaFeed.channel(lab, channel, KAFKA_THREADS, "outbox-kafka"));
-        } else if (isLocalChannel() && this != DEFAULT_CONCURRENCY) {
-            configuration.put(prefix + "concurrency", Integer.toString(LOCAL_THREADS));
+            configuration.putAll(KafkaFeed.channel(lab, channel, topic(), "outbox-kafka"));
         }
+        configuration.compute(
+                prefix + "concurrency", (key, old) -> concurrency() == 0 ? null : Integer.toString(concurrency()));
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {
             configuration.put(prefix + "batch-size", "50");
         }
@@ -90,6 +104,5 @@ enum Variant {
             configuration.put(prefix + "attempts.max", "1");
             configuration.put("outbox.channel." + channel + ".on-quarantine", "skip");
         }
-        return configuration;
     }
 }

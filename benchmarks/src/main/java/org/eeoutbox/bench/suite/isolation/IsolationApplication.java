@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.eeoutbox.bench.cli.Checkout;
 import org.eeoutbox.bench.contenders.Database;
 import org.eeoutbox.bench.suite.ordinary.OrdinaryApplication;
+import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
@@ -28,8 +29,6 @@ final class IsolationApplication {
 
     /** A version that lacks a key warns about it, and goes on. The outage's four attempts last 6 to 12 seconds. */
     private static final String SETTINGS = """
-            outbox.consumer.on-failure=park
-            outbox.consumer.timeout=1min
             outbox.consumer.retry1.on-failure=retry
             outbox.consumer.retry2.on-failure=retry
             outbox.consumer.retry3.on-failure=retry
@@ -58,8 +57,11 @@ final class IsolationApplication {
                 """);
         directory =
                 Files.createDirectories(Path.of("benchmarks/target/run", name).toAbsolutePath());
+        // Another checkout may be release 10, which lacks set 5.
+        String defaults = checkout.equals(IsolationBenchmark.THIS_CHECKOUT) ? Setting.DEFAULTS.max() : "4";
+        String settings = "outbox.defaults=" + defaults + "\n" + SETTINGS + moreSettings;
         war = War.copy(CLASSES, directory)
-                .withResource("META-INF/microprofile-config.properties", SETTINGS + moreSettings)
+                .withResource("META-INF/microprofile-config.properties", settings)
                 .withLibrariesOf(checkout.resolve(Checkout.QUICKSTART_WAR), jar -> true)
                 .withLibrariesOf(
                         checkout.resolve(Checkout.APP_WAR),

@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
 @NullMarked
 public final class IsolationBenchmark implements Subcommand {
 
-    private static final Path THIS_CHECKOUT = Path.of(".");
+    static final Path THIS_CHECKOUT = Path.of(".");
 
     @Option(
             names = "--tables",
@@ -144,7 +144,8 @@ public final class IsolationBenchmark implements Subcommand {
                 mp.messaging.outgoing.kafka.connector=outbox-kafka
                 mp.messaging.outgoing.kafka.bootstrap.servers=%s
                 mp.messaging.outgoing.kafka.topic=%s
-                """.formatted(broker.bootstrapServers(), topic);
+                mp.messaging.incoming.kafka-loopback.group.id=%s
+                """.formatted(broker.bootstrapServers(), topic, topic);
     }
 
     private void measure(IsolationApplication application, boolean payara, List<IsolationRow> rows)

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.bench.harness.Progress;
 import org.eeoutbox.bench.harness.Table;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
@@ -73,10 +72,7 @@ record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
     private Function<String, RetryLoad> start(String name, Path checkout, Deque<AutoCloseable> opened)
             throws Exception {
         Progress.say("Starting " + name);
-        // A baseline may be release 10, which lacks set 5.
-        String defaults = name.equals(CURRENT) ? Setting.DEFAULTS.max() : "4";
-        String settings = "outbox.defaults=" + defaults + "\n" + IsolationBenchmark.kafkaChannel(broker, name)
-                + "mp.messaging.incoming.kafka-loopback.group.id=" + name;
+        String settings = IsolationBenchmark.kafkaChannel(broker, name);
         IsolationApplication application = new IsolationApplication(postgres, name, checkout, settings);
         PaymentService service = new PaymentService();
         opened.push(service);

@@ -15,7 +15,12 @@ class TargetTest {
     void onlyTheConsumersOfTheSelectedRatiosAreMeasured() {
         assertThat(variants("batches")).containsExactly(Variant.LOCAL, Variant.BATCHED);
         assertThat(variants("heap", "kafka", "first-minute")).isEmpty();
-        assertThat(variants("targets")).containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Variant.BASELINE)));
+        assertThat(variants("targets"))
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
+                        Variant.BASELINE,
+                        Variant.BASELINE_DEFAULT,
+                        Variant.BASELINE_KAFKA_DEFAULT,
+                        Variant.BASELINE_KAFKA)));
     }
 
     @Test
