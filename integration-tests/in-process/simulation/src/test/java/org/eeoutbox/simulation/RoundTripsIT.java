@@ -14,8 +14,6 @@ import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +34,6 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Database;
 import org.eeoutbox.simulation.host.Databases;
-import org.eeoutbox.simulation.host.Proxies;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
@@ -57,7 +54,7 @@ class RoundTripsIT {
     @AutoClose
     private static final Databases POSTGRESQL = new Databases(Databases.Product.POSTGRESQL);
 
-    private static final DriverCalls CALLS = new DriverCalls();
+    private static final DriverCalls CALLS = new DriverCalls(() -> true);
 
     /** On a server the heartbeats renew the list of nodes, and most of these tests have none. */
     private static final Duration LEASE = Duration.ofHours(1);
@@ -249,60 +246,5 @@ class RoundTripsIT {
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(20))
                 .until(condition);
-    }
-
-    /**
-     * Records the calls of the driver that reach the database, apart from the test's own. Each connection counts once, for the
-     * validation by a server's pool, whether or not the relay has kept it from its last claim.
-     */
-    private static final class DriverCalls {
-
-        private final List<String> calls = new ArrayList<>();
-        private final Set<Object> validated = new HashSet<>();
-        private Thread test;
-
-        synchronized void begin() {
-            calls.clear();
-            validated.clear();
-            test = Thread.currentThread();
-        }
-
-        /** The transaction manager commits past the proxies. */
-        synchronized void endWithCommit() {
-            calls.add("commit");
-            test = null;
-        }
-
-        synchronized List<String> recorded() {
-            return List.copyOf(calls);
-        }
-
-        /** A thread's transaction has one connection, however many handles it takes. */
-        private synchronized void add(Connection connection, String call) throws SQLException {
-            if (test != null && test != Thread.currentThread()) {
-                if (validated.add(List.of(Thread.currentThread(), connection.getAutoCommit()))) {
-                    calls.add("validation");
-                }
-                calls.add(call);
-            }
-        }
-
-        DataSource through(DataSource pool) {
-            return Proxies.of(DataSource.class, (method, arguments) -> {
-                Object result = Proxies.forward(pool, method, arguments);
-                return result instanceof Connection connection ? through(connection) : result;
-            });
-        }
-
-        private Connection through(Connection connection) {
-            return Proxies.of(Connection.class, (method, arguments) -> {
-                if (method.getName()
-                        .matches(
-                                "(prepare|create)Statement|commit|rollback|isValid|[gs]et(TransactionIsolation|Schema)|\\w+Savepoint")) {
-                    add(connection, arguments.length == 0 ? method.getName() : String.valueOf(arguments[0]));
-                }
-                return Proxies.forward(connection, method, arguments);
-            });
-        }
     }
 }
