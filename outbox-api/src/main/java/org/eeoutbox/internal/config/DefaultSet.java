@@ -23,8 +23,12 @@ public final class DefaultSet {
     private static final Map<Setting, String> THIRD =
             Map.of(Setting.CONSUMER_ATTEMPTS_MAX, "400", Setting.PAYLOAD_STRICT_CONSUMERS, "true");
 
-    /** What set 5 adds. Set 4 changes no key's default. */
-    private static final Map<Setting, String> FIFTH = Map.of(Setting.AGGREGATE_RETENTION, "90d");
+    /**
+     * What set 5 adds; set 4 changes no key's default. Three consumers that hang in four calls each leave eight connections of the
+     * smallest default pool, WildFly's.
+     */
+    private static final Map<Setting, String> FIFTH =
+            Map.of(Setting.AGGREGATE_RETENTION, "90d", Setting.CONSUMER_CONCURRENCY, "4");
 
     private final int number;
 

@@ -77,10 +77,7 @@ public final class ConsumerChannel {
         return plan.settings();
     }
 
-    /**
-     * Returns the configured concurrency. The default is {@code localDefault} for a local channel, and 1 for a
-     * broker's.
-     */
+    /** Returns the settings' concurrency, or else {@code localDefault} for a local channel, and 1 for a broker's. */
     public int concurrency(int localDefault) {
         return plan.concurrency(localDefault);
     }

@@ -49,7 +49,7 @@ public record ConsumerPlan(
         return channels;
     }
 
-    /** The configured concurrency, or else the given default on a local channel, and one on a broker's. */
+    /** The settings' concurrency, or else the given default on a local channel, and one on a broker's. */
     int concurrency(int localDefault) {
         return settings.concurrency().orElse(source == Source.LOCAL ? localDefault : 1);
     }

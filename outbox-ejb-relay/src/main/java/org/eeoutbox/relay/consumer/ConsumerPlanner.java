@@ -196,12 +196,13 @@ public final class ConsumerPlanner {
     private ConsumerSettings settings(String channel, Optional<String> incoming) {
         boolean nacks = incoming.filter(name -> reader.hasFailureStrategy(channel, name))
                 .isPresent();
-        ConsumerSettings read = ConsumerSettings.read(values, channel, nacks ? OnFailure.NACK : generalOnFailure());
+        ConsumerSettings read =
+                ConsumerSettings.read(values, channel, nacks ? OnFailure.NACK : generalOnFailure(), incoming.isEmpty());
         if (read.parks()
                 && ConsumerSettings.onFailure(values, channel).isEmpty()
                 && incoming.flatMap(name -> whyNotParked(channel, reader.read(name, read)))
                         .isPresent()) {
-            return ConsumerSettings.read(values, channel, OnFailure.RETRY);
+            return ConsumerSettings.read(values, channel, OnFailure.RETRY, incoming.isEmpty());
         }
         if (read.parks() && RelayMode.of(config) == RelayMode.EXTERNAL) {
             SettingValue written = ConsumerSettings.value(values, Setting.CONSUMER_ON_FAILURE, channel);

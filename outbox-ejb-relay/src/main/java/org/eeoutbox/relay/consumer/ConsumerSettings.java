@@ -13,7 +13,7 @@ import org.eeoutbox.relay.EventNames;
 /**
  * The keys {@code outbox.consumer.<channel>.*} of one channel, or else the general ones, read and checked once.
  *
- * @param concurrency empty if it is not set
+ * @param concurrency empty if it is not set, and the set of defaults has none for this channel
  * @param timeout empty if calls may take any time
  * @param timeoutKey the key that has set the timeout, for messages
  */
@@ -54,20 +54,25 @@ public record ConsumerSettings(
      *
      * @param fallback applies if the channel has no {@code on-failure} of its own
      */
-    static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback) {
+    static ConsumerSettings read(ConfigReader config, String channel, OnFailure fallback, boolean local) {
         SettingValue concurrency = value(config, Setting.CONSUMER_CONCURRENCY, channel);
         SettingValue timeout = value(config, Setting.CONSUMER_TIMEOUT, channel);
+        OnFailure onFailure = onFailure(config, channel).orElse(fallback);
+        int batchSize = value(config, Setting.CONSUMER_BATCH_SIZE, channel).number();
+        // The default must not make a broker's channel read ahead, which changes its order and its connector's
+        // settings.
+        boolean hasDefault = !concurrency.text().isEmpty() && (local || onFailure == OnFailure.PARK || batchSize > 1);
         return new ConsumerSettings(
                 channel,
                 value(config, Setting.CONSUMER_UNKNOWN_TYPES, channel)
                         .choice(UnknownTypes.class, "'auto', 'keep', 'skip' or 'fail'"),
-                onFailure(config, channel).orElse(fallback),
-                concurrency.isSet() ? OptionalInt.of(concurrency.number()) : OptionalInt.empty(),
+                onFailure,
+                concurrency.isSet() || hasDefault ? OptionalInt.of(concurrency.number()) : OptionalInt.empty(),
                 value(config, Setting.CONSUMER_SLOW_AFTER, channel).duration(),
                 value(config, Setting.CONSUMER_SPARE_THREADS, channel).number(),
                 timeout.is("off") || timeout.is("0") ? Optional.empty() : Optional.of(timeout.duration()),
                 timeout.key(),
-                value(config, Setting.CONSUMER_BATCH_SIZE, channel).number(),
+                batchSize,
                 AbortPolicy.read(config, Setting.CONSUMER_ABORTED_TRANSACTION.key(channel)),
                 ForeignFormat.read(config, channel),
                 EventNames.read(config));

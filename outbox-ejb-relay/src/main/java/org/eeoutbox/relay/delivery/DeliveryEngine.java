@@ -69,7 +69,7 @@ public final class DeliveryEngine {
      * The relay's settings that the delivery engine needs.
      *
      * @param source the CloudEvents source of local events
-     * @param localConcurrency the default concurrency of a local channel
+     * @param localConcurrency the default concurrency of a local channel, up to set 4
      * @param relayed the channels that the relay has in its plan
      * @param peerLease for how long a node relies on its list of the other nodes
      */

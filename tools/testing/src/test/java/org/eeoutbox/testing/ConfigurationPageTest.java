@@ -254,7 +254,7 @@ class ConfigurationPageTest {
         return List.of(
                 read("jpa.capture.CaptureConfig", config, channels),
                 read("relay.channel.RelaySettings", config, channels, Map.of(), Duration.ZERO),
-                read("relay.consumer.ConsumerSettings", reader, "orders", onFailure),
+                read("relay.consumer.ConsumerSettings", reader, "orders", onFailure, true),
                 read("relay.consumer.IsolationSettings", reader, "orders", isolation));
     }
 

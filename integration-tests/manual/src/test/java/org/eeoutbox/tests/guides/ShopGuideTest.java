@@ -73,7 +73,6 @@ class ShopGuideTest {
                 .test(inFolder(PUBLISHING.java("class ContractTest")))
                 .java(CONSUMING.java("class MailService"))
                 .java(CONSUMING.java("class Mailer"))
-                .properties(CONSUMING.properties("concurrency"))
                 .properties(FAILURES.properties("attempts.max"))
                 .properties(FAILURES.properties("timeout"));
     }

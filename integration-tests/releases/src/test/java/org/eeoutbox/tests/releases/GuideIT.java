@@ -99,7 +99,6 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitLog(page.next("Mail "));
-        shop.configure(page.next("concurrency"));
     }
 
     private void failures(GuideChapter page) throws IOException {

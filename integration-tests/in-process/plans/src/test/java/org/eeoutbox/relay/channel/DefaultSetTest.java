@@ -30,6 +30,7 @@ class DefaultSetTest {
 
     private static final String SET = "outbox.defaults=2 ";
     private static final String THIRD = "outbox.defaults=3 ";
+    private static final String FIFTH = "outbox.defaults=5 ";
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
@@ -89,12 +90,13 @@ class DefaultSetTest {
     }
 
     @Test
-    void theFourthSetChangesNoKeyAndTheFifthExpiresCounters() {
+    void theFourthSetChangesNoKeyAndTheFifthTwo() {
         Map<String, String> expected = values(Map.of("outbox.defaults", "3"));
         expected.put("outbox.defaults", "4");
         assertThat(values(Map.of("outbox.defaults", "4"))).isEqualTo(expected);
 
         expected.putAll(Map.of("outbox.defaults", "5", "outbox.aggregate.retention", "90d"));
+        expected.put("outbox.consumer.<channel>.concurrency", "4");
         assertThat(values(Map.of("outbox.defaults", "5"))).isEqualTo(expected);
     }
 
@@ -163,6 +165,25 @@ class DefaultSetTest {
     @CsvSource({"outbox.shards=1, 5", SET + ", 7", SET + KAFKA + ", 6", SET + "outbox.consumer.concurrency=8, 13"})
     void theSummaryCountsTheConnections(String settings, int connections) {
         assertThat(deploy(facts("orders", settings, WAR)).connections()).isEqualTo(connections);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        FIFTH + ", 4",
+        FIFTH + KAFKA + ", 4",
+        FIFTH + "outbox.relay.workers=1 outbox.consumer.on-failure=retry, 4",
+        FIFTH + KAFKA + "outbox.consumer.on-failure=retry outbox.consumer.batch-size=50, 4",
+        FIFTH + KAFKA + "outbox.consumer.concurrency=1, 1",
+        FIFTH + KAFKA + "outbox.consumer.concurrency=1 outbox.consumer.orders.concurrency=9, 9",
+        FIFTH + KAFKA + "outbox.consumer.on-failure=retry, 1",
+        FIFTH + KAFKA + "in.orders-loopback.failure-strategy=dead-letter-queue, 1",
+        "outbox.defaults=4, 2",
+        "outbox.defaults=4 " + KAFKA + ", 1"
+    })
+    void theFifthSetHasOneConcurrencyUnlessABrokersChannelDoesNotReadAhead(String settings, int calls) {
+        ConsumerPlan plan = deploy(facts("orders", settings, WAR)).consumers().get(0);
+
+        assertThat(plan.connections(2)).isEqualTo(calls);
     }
 
     @Test
