@@ -53,11 +53,7 @@ public abstract class InnoDbServer implements DatabaseServer {
     public synchronized DataSource as(Duration readTimeout, String... roles) {
         String user = database + String.join("", roles).replaceAll("outbox(_...)[a-z]*", "$1");
         if (users.isEmpty()) {
-            execute(
-                    superuser(),
-                    DatabaseServer.roles(superuser())
-                            .replaceAll("(?m)^--.*", "")
-                            .split(";\n", 0));
+            grantRoles();
         }
         if (users.add(user)) {
             String account = user + "@localhost";
@@ -69,6 +65,13 @@ public abstract class InnoDbServer implements DatabaseServer {
             execute(superuser(), "GRANT " + combined + " TO " + account, setDefaultRole(combined, account));
         }
         return connect(database, user, readTimeout);
+    }
+
+    /** Runs roles.sql, which grants only what the tables' present schema version has. */
+    public void grantRoles() {
+        execute(
+                superuser(),
+                DatabaseServer.roles(superuser()).replaceAll("(?m)^--.*", "").split(";\n", 0));
     }
 
     /** The grants stay. Prefer this to a new database for each test, because MariaDB's grants get slower with their number. */

@@ -25,4 +25,9 @@ class MariaDbUpgradeIT extends UpgradeContract {
     DataSource as(String... roles) {
         return SERVER.as(roles);
     }
+
+    @Override
+    void grantRoles() {
+        SERVER.grantRoles();
+    }
 }

@@ -29,4 +29,9 @@ class MySqlUpgradeIT extends UpgradeContract {
     DataSource as(String... roles) {
         return SERVER.as(roles);
     }
+
+    @Override
+    void grantRoles() {
+        SERVER.grantRoles();
+    }
 }
