@@ -214,9 +214,6 @@ public final class Lab implements AutoCloseable {
         }
         contenders.keySet().forEach(contender -> report.setting("`" + contender.name() + "`", contender.settings()));
         missing().forEach(name -> report.setting("`" + name + "`", "missing: it was not built, or did not start"));
-        report.setting(
-                "missing",
-                "Namastack's Kafka module and transactional-event: Maven Central did not give their libraries");
     }
 
     /** Those who were to take part and do not. */

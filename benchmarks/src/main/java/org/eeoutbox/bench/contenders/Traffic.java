@@ -35,7 +35,7 @@ public final class Traffic {
      * Writes later.
      *
      * @param warmUp so slow that events leave one by one, and so many that a server has compiled this way too
-     * @param extension how much longer the warm-up may take while a compiler is busy
+     * @param extension how long a peer goes on while its compiler is busy; a server gets three times that
      */
     public Traffic(Phase warmUp, Duration extension, Failures failures) {
         this.extension = extension;
@@ -43,7 +43,7 @@ public final class Traffic {
         this.failures = failures;
     }
 
-    /** Lets all write at the same time, if they have not done so yet. */
+    /** Lets all write at the same time, and then each alone, which leaves its compiler a core. Only the first call does so. */
     public void warmUp(Map<Writing, Topic> contenders) throws InterruptedException {
         if (warm) {
             return;
@@ -51,8 +51,14 @@ public final class Traffic {
         warm = true;
         writeTogether(contenders, warmUp);
         Phase step = new Phase(warmUp.perSecond(), Math.min(10, warmUp.seconds()), warmUp.together());
-        List<Long> pids = contenders.keySet().stream().map(Writing::pid).toList();
-        WarmUp.untilQuiet("single events", pids, extension, () -> writeTogether(contenders, step));
+        for (Map.Entry<Writing, Topic> each : contenders.entrySet()) {
+            WarmUp.untilQuiet(
+                    each.getKey().name() + " with single events",
+                    List.of(each.getKey().pid()),
+                    // A server has far more to compile for a transaction than a peer has.
+                    extension.multipliedBy(each.getKey() instanceof PayaraOutbox ? 3 : 1),
+                    () -> writeTogether(Map.ofEntries(each), step));
+        }
     }
 
     private void writeTogether(Map<Writing, Topic> contenders, Phase phase) throws InterruptedException {

@@ -18,6 +18,7 @@ public record CpuTimes(Map<Path, Long> nanos) {
         return read(pids, false);
     }
 
+    /** Includes the waits for a processor: on a full machine, a compiler with a long queue gets little CPU time. */
     static CpuTimes ofCompiler(long pid) throws IOException {
         return read(List.of(pid), true);
     }
@@ -38,14 +39,17 @@ public record CpuTimes(Map<Path, Long> nanos) {
     private static void add(Path thread, boolean compilers, Map<Path, Long> nanos) {
         try {
             if (Files.readString(thread.resolve("comm")).contains("CompilerThre") == compilers) {
-                nanos.put(
-                        thread,
-                        Long.valueOf(
-                                Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]));
+                nanos.put(thread, parse(Files.readString(thread.resolve("schedstat")), compilers));
             }
         } catch (IOException ended) {
             // Its time since the last reading is lost.
         }
+    }
+
+    /** A schedstat file has the time on a processor, the time in a run queue, and the number of time slices. */
+    static long parse(String schedstat, boolean withWaits) {
+        String[] fields = schedstat.split(" ", -1);
+        return Long.parseLong(fields[0]) + (withWaits ? Long.parseLong(fields[1]) : 0);
     }
 
     public double microsSince(CpuTimes before) {

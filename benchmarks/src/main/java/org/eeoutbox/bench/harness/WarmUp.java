@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class WarmUp {
 
-    /** The share of one core below which a JVM's compiler counts as quiet. */
+    /** A JVM's compiler is quiet if it uses, or waits for, less than this share of one core. */
     private static final double QUIET = 0.1;
 
     /** A few seconds of the load that will be measured. */
@@ -38,7 +38,7 @@ public final class WarmUp {
             } while (cores >= QUIET && System.nanoTime() - deadline < 0);
             System.out.printf(
                     Locale.ROOT,
-                    "- warm-up of %s: the compiler is %s, at %.2f of a core%n",
+                    "- warm-up of %s: the compiler is %s, and asks for %.2f of a core%n",
                     name,
                     cores < QUIET ? "quiet" : "NOT quiet",
                     cores);

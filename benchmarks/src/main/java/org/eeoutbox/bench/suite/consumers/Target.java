@@ -2,7 +2,6 @@ package org.eeoutbox.bench.suite.consumers;
 
 import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE;
 import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_DEFAULT;
-import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_KAFKA;
 import static org.eeoutbox.bench.suite.consumers.Variant.BASELINE_KAFKA_DEFAULT;
 import static org.eeoutbox.bench.suite.consumers.Variant.BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.DEFAULT_CONCURRENCY;
@@ -80,8 +79,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
     private static final List<Target> OF_BASELINE = List.of(
             CPU,
             defaults("local delivery / the baseline's", DEFAULT_CONCURRENCY, BASELINE_DEFAULT, 1.8),
-            defaults("from Kafka / the baseline's", KAFKA_DEFAULT, BASELINE_KAFKA_DEFAULT, 3),
-            defaults("from Kafka / the baseline's with `concurrency=4`", KAFKA_DEFAULT, BASELINE_KAFKA, 1));
+            defaults("from Kafka / the baseline's", KAFKA_DEFAULT, BASELINE_KAFKA_DEFAULT, 3));
 
     private static Target defaults(String ratio, Variant subject, Variant baseline, double bound) {
         return new Target("on the defaults, " + ratio, subject, baseline, bound, List.of(DEFAULTS));

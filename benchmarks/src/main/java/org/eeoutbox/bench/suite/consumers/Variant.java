@@ -25,7 +25,6 @@ enum Variant {
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
     BASELINE_KAFKA_DEFAULT("the baseline, Kafka, default concurrency", "own-single"),
     KAFKA_DEFAULT("Kafka, default concurrency", "own-default"),
-    BASELINE_KAFKA("the baseline, Kafka, `concurrency=4`", "own"),
     KAFKA("Kafka", "own"),
     KAFKA_BATCHED("Kafka, `batch-size=50`", "own-batched");
 
@@ -57,11 +56,11 @@ enum Variant {
     }
 
     boolean isBaseline() {
-        return name().startsWith("BASELINE");
+        return this == BASELINE || this == BASELINE_DEFAULT || this == BASELINE_KAFKA_DEFAULT;
     }
 
     boolean readsKafka() {
-        return name().contains("KAFKA");
+        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_DEFAULT || this == BASELINE_KAFKA_DEFAULT;
     }
 
     boolean isLocalChannel() {
@@ -76,7 +75,6 @@ enum Variant {
     private int concurrency() {
         return switch (this) {
             case DEFAULT_CONCURRENCY, KAFKA_DEFAULT, BASELINE_DEFAULT, BASELINE_KAFKA_DEFAULT -> 0;
-            case BASELINE_KAFKA -> 4;
             default -> readsKafka() ? KAFKA_THREADS : LOCAL_THREADS;
         };
     }

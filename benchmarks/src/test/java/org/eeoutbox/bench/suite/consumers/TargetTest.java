@@ -16,11 +16,8 @@ class TargetTest {
         assertThat(variants("batches")).containsExactly(Variant.LOCAL, Variant.BATCHED);
         assertThat(variants("heap", "kafka", "first-minute")).isEmpty();
         assertThat(variants("targets"))
-                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(
-                        Variant.BASELINE,
-                        Variant.BASELINE_DEFAULT,
-                        Variant.BASELINE_KAFKA_DEFAULT,
-                        Variant.BASELINE_KAFKA)));
+                .containsExactlyElementsOf(EnumSet.complementOf(
+                        EnumSet.of(Variant.BASELINE, Variant.BASELINE_DEFAULT, Variant.BASELINE_KAFKA_DEFAULT)));
     }
 
     @Test
