@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.FlowAdapters;
 
-/** What a broker's messages send to PostgreSQL on the defaults, and the parked predecessors that a shared look-up must not hide. */
+/** What a broker's messages send to PostgreSQL on the defaults, and the parked predecessors that their look-up must find. */
 @Tag("smoke")
 class BrokerRoundTripsIT {
 
@@ -94,16 +94,6 @@ class BrokerRoundTripsIT {
     }
 
     @Test
-    void messagesThatWereReadAheadShareTheirLookup() {
-        readAhead(() -> List.of("a", "b", "c", "d").forEach(key -> send(key, key)));
-
-        assertThat(CALLED).containsExactlyInAnyOrder("a", "b", "c", "d");
-        assertThat(statements())
-                .filteredOn(call -> call.contains("outbox_waiting"))
-                .hasSize(1);
-    }
-
-    @Test
     void aSuccessorThatWasReadAheadWaitsForItsFailedPredecessor() {
         tick = Duration.ofMillis(20);
         readAhead(() -> {
@@ -116,7 +106,7 @@ class BrokerRoundTripsIT {
     }
 
     @Test
-    void aSharedLookupFindsAnEventThatWasParkedEarlier() {
+    void aSuccessorThatWasReadAheadWaitsForAnEventThatWasParkedEarlier() {
         tick = Duration.ofMillis(20);
         send("a", "poison");
         awaitAcks();
@@ -129,7 +119,7 @@ class BrokerRoundTripsIT {
         assertThat(CALLED).containsExactly("healthy");
     }
 
-    /** Lets messages arrive while all threads are busy, and records the statements from then on. */
+    /** Lets messages arrive while all threads are busy. */
     private void readAhead(Runnable sends) {
         for (int i = 0; i < THREADS; i++) {
             send("busy-" + i, "waits");
@@ -137,7 +127,6 @@ class BrokerRoundTripsIT {
         eventually(() -> GATE.getQueueLength() == THREADS);
         sends.run();
         eventually(() -> topic.estimateMaximumLag() == 0);
-        CALLS.begin();
         GATE.release(THREADS);
         awaitAcks();
     }
@@ -194,7 +183,7 @@ class BrokerRoundTripsIT {
                 .until(condition);
     }
 
-    /** The consumers' clock stands still without a tick, so that no call becomes slow and no look-up expires. */
+    /** The consumers' clock advances only by the tick, so that no call becomes slow. */
     @BeforeEach
     void deploy() throws SQLException {
         CALLED.clear();

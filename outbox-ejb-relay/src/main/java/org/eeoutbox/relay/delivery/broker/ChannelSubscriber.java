@@ -213,9 +213,6 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
                     .delivery()
                     .apply(event == null ? () -> consumers.reader().apply(message) : () -> event);
             MessageTask task = new MessageTask(this, message, assignmentOf(message), event, delivery);
-            if (!source.isBusy(task.lane())) {
-                delivery.markFirstInLane();
-            }
             source.submit(task.lane(), task);
         } finally {
             requested.set(false);

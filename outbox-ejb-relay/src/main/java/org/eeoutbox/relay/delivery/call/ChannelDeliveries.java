@@ -25,7 +25,6 @@ import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.IsolationLog;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
-import org.eeoutbox.relay.delivery.park.SharedLookups;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
@@ -46,7 +45,6 @@ public final class ChannelDeliveries {
     private final OnFailure onFailure;
     private final PauseCheck pauseCheck;
     private final PeerCopies peerCopies;
-    private final SharedLookups lookups;
     private final LongSupplier clock;
     private final LogLimiter limiter;
 
@@ -72,7 +70,6 @@ public final class ChannelDeliveries {
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
         this.pauseCheck = new PauseCheck(channel, routes);
-        this.lookups = new SharedLookups(nanoClock);
         this.peerCopies = new PeerCopies(channel, limiter);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
@@ -101,10 +98,6 @@ public final class ChannelDeliveries {
 
     public ConsumerChannel channel() {
         return channel;
-    }
-
-    SharedLookups lookups() {
-        return lookups;
     }
 
     public Routes routes() {

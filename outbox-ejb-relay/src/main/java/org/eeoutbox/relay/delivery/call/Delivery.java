@@ -70,9 +70,6 @@ public abstract class Delivery implements StoreAffinity {
      */
     protected abstract boolean giveTurns(CallSupervision supervision);
 
-    /** Notes, before the first run, that no earlier message of the aggregate is unfinished on this node. */
-    public void markFirstInLane() {}
-
     /** Called after each run that has not released the event. */
     protected void runEnded() {}
 

@@ -12,13 +12,10 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
-import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
-import org.eeoutbox.relay.delivery.park.SharedLookups;
 import org.eeoutbox.relay.delivery.peers.ChannelPeers;
-import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
@@ -44,9 +41,6 @@ final class EventDelivery extends Delivery {
     /** What an earlier run has parked for other nodes' consumers; null if none has. */
     private volatile ChannelPeers.@Nullable Owed parkedForPeers;
 
-    /** Null unless this is a message that shares its look-up of parked events. That ends with its first run, which may park it. */
-    private volatile SharedLookups.@Nullable Group group;
-
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
         super(
@@ -68,20 +62,8 @@ final class EventDelivery extends Delivery {
         return row == null ? EventOrigin.BROKER : EventOrigin.LOCAL;
     }
 
-    /** Tenants do not share a look-up, since it would make them wait for each other's stores. */
-    @Override
-    public void markFirstInLane() {
-        Routes.Owned known = owned;
-        if (known != null && !routes.hasTenants()) {
-            group = Aggregates.ordering(known.event().metadata())
-                    .map(channel.lookups()::join)
-                    .orElse(null);
-        }
-    }
-
     @Override
     protected void runEnded() {
-        group = null;
         channel.pauseCheck().ran(this);
         Routes.Owned known = owned;
         if (row() == null && known != null && isDelivered()) {
@@ -250,7 +232,8 @@ final class EventDelivery extends Delivery {
                 return progress.withoutParking(CallVerdict.NotCalled.PAUSED);
             }
         }
-        if (sharedQueues().filter(queues -> parking.isClear(route, queues)).isPresent()) {
+        LocalRow row = row();
+        if (row != null && row.isClaimed() && parking.isClear(route, row.queues())) {
             return null;
         }
         for (Route.Queue queue : route.queues()) {
@@ -273,15 +256,6 @@ final class EventDelivery extends Delivery {
             }
         }
         return null;
-    }
-
-    /** The look-up that this event shares with its claim or group, while that is valid. */
-    private Optional<EmptyQueues> sharedQueues() {
-        LocalRow row = row();
-        if (row != null) {
-            return row.isClaimed() ? Optional.of(row.queues()) : Optional.empty();
-        }
-        return Optional.ofNullable(group).flatMap(SharedLookups.Group::queues);
     }
 
     /** Postpones or parks an event behind copies that were parked under a former name of the consumer. Null if none must come first. */

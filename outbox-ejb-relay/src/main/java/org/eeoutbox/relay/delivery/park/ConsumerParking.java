@@ -44,8 +44,7 @@ import org.jspecify.annotations.Nullable;
  * redelivery only if its timestamp is not later than those of the parked events, and the inbox has its id. Without an
  * inbox only the timestamp counts.
  *
- * <p>Looking for a queue costs each consumer one query per local claim, batch or group of {@link SharedLookups}, or else
- * per event.
+ * <p>Looking for a queue costs each consumer one query per local claim or batch, or else per event.
  */
 public final class ConsumerParking {
 
