@@ -12,7 +12,8 @@ enum Release {
     /** This and the later releases are recorded only with the data that is new in them. */
     EIGHTH("22c2b8da", 8),
     NINTH("6c926498", 8),
-    TENTH("6c7e4910", 9);
+    TENTH("6c7e4910", 9),
+    ELEVENTH("528b2640", 10);
 
     final String commit;
     final int schemaVersion;

@@ -103,6 +103,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What a node parked for the consumers and the method that only another node has. */
+    static ReleasedData ofRollingRelease(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-rolling.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

@@ -22,6 +22,7 @@ class ReleasedDdlTest {
         "h2/v7.sql, d7703a83ae480069516d0da57e831e627f81ac2862934688224901c0136fbf41",
         "h2/v8.sql, 5d2db460326b0e7a1222e8129bf91b110f4d484d7a8cf8f43a716be466ef3b7e",
         "h2/v9.sql, 3c3443c7c33ff8034b145fbe731cd113721dcfbdadf3bca91d99872c6c0c2094",
+        "h2/v10.sql, aaa0521e264110128840fca575b35649be9f8a6ec2a181a12ea17aab145c7b27",
         "mariadb/v1.sql, 0f33e249549850f475e08937f7eff33f37dc04f7edab38ac86302516461e00c4",
         "mariadb/v2.sql, 5f5a970ba05950c03f3872bd76c776f3028c217d71e8da628eb0987bfb0873ed",
         "mariadb/v3.sql, 4fe943323adda448b4e76e9b777c8e03a8b4775858994573b99db68a2f1f4c5a",
@@ -31,6 +32,7 @@ class ReleasedDdlTest {
         "mariadb/v7.sql, e24de90e5e08b51324c6346f770205734a7502c011bd5480b054a63aaa109486",
         "mariadb/v8.sql, ca126875a792d1775c33354d533cd06f7cbe35733a017f60790286f2599d8bab",
         "mariadb/v9.sql, a1cba91091a55019ba44cf74140fe7b0f5f0ef5deebe3073f42bab4f2d4ff3ff",
+        "mariadb/v10.sql, e9c0a7a3df9d7d128bba25a0fd70b8dd454cbda7ca17783491f1291d54ad578f",
         "mysql/v1.sql, 768d5c06c5359ebf5064b1612af68833b8576651d128694a0d259bc1340f996f",
         "mysql/v2.sql, e8c4c713183c813df9ce8e47ff32dc3dfc5ae9563084746a8b469151e26a432c",
         "mysql/v3.sql, 8e7d846e8b4cf66e4ada093b964f41d56d0ce9ffedbbc4c68340afb14dd7d0a1",
@@ -40,6 +42,7 @@ class ReleasedDdlTest {
         "mysql/v7.sql, 6311ccfd282cdef122bc34c3f0d10b412a25b4bfeb314b5c1b733dac10a88aeb",
         "mysql/v8.sql, a70e8983cd53f1933f61e68b2fdd4c2278625d8f99e29414c7ced2a364d53d8b",
         "mysql/v9.sql, 4e9b9c00e32713a14ec2368d3afe6629e0d3a80ab4a1f6fa918abb00ed92bf58",
+        "mysql/v10.sql, f7eaadba01f4bf21ec4de13ab2dbaec8bf9d157590b47e8c9895c5e5766134e2",
         "postgresql/v1.sql, a7358537f8e474de6065f9207982e248d598df9bb329c124342926f6999a00d0",
         "postgresql/v2.sql, 7c32402a6ab8c948cdb7f0170bfd48ea7b010d80a32f2e386f955b5f06904b00",
         "postgresql/v3.sql, 9f0b325a8e63c77e93cffe4247ca55b42ae0a52ffa927de2f529045cc24ca0e5",
@@ -49,6 +52,7 @@ class ReleasedDdlTest {
         "postgresql/v7.sql, 182fafd7ab24a28eaaa26f175b7a05d0aab2b67738bb980febea17d50aa1fc0b",
         "postgresql/v8.sql, ed5d00915792bd7799489e10a016cb2e0b85d6bcab573d3e18076f34c00d47c8",
         "postgresql/v9.sql, 2193b835dc70b906cf3a6a313d283881aa62287f67047f832b7f96efd6b6d05b",
+        "postgresql/v10.sql, fa14de9d1b0ae3e4cebdbe9556afe0c59a932a9e21c0be20cdeca6be6e632b21",
     })
     void aReleasedScriptIsUnchanged(String script, String sha256) throws Exception {
         byte[] digest = MessageDigest.getInstance("SHA-256")

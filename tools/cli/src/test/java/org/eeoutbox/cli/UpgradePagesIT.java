@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 10. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 11. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 @Tag("smoke")
@@ -33,7 +33,7 @@ class UpgradePagesIT {
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
-    private static final int NEWEST = 11;
+    private static final int NEWEST = 12;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
 
@@ -74,8 +74,20 @@ class UpgradePagesIT {
     @Test
     void everyBlockOfTheNewestPageRuns() throws IOException, SQLException {
         assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
-        install("release-10", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "roles");
+        install("release-11", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "roles");
         open("release-" + NEWEST + ".md");
+        UUID pending = shop.fire("1", "{}");
+        shop.drain();
+
+        assertThat(run(OPERATOR)).doesNotContain("some features need");
+        assertThat(shop.published()).containsExactly(pending);
+        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    }
+
+    @Test
+    void everyBlockOfThePageOfRelease11Runs() throws IOException, SQLException {
+        install("release-10", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "roles");
+        open("release-11.md");
         UUID before = shop.fire("1", "{}");
         shop.drain();
         Answer oldTables = database.outboxctl(OPERATOR, "doctor");

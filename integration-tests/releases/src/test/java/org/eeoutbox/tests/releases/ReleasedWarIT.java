@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as each release compiled and configured them, with today's jars. */
@@ -35,33 +32,28 @@ class ReleasedWarIT {
     private static final Map<String, String> UNCHANGED_SINCE =
             Map.of("release-5/billing", "release-4", "release-6/orders", "release-5");
 
-    enum Defaults {
-        OWN,
-        SET_5
-    }
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** Release 10's examples logged no warning on that release. */
+    /** These examples logged no warning on their own releases. Release 10's are on set 4, and release 11's on set 5. */
     @Nested
-    class Release10 {
+    class SinceRelease10 {
         @ParameterizedTest
-        @EnumSource
-        void anOrderIsPublishedAndBilled(Defaults defaults) throws Exception {
-            assertNoWarning(billAnOrder("release-10", defaults));
+        @ValueSource(strings = {"release-10", "release-11"})
+        void anOrderIsPublishedAndBilled(String release) throws Exception {
+            assertNoWarning(billAnOrder(release));
         }
 
         @ParameterizedTest
-        @EnumSource
-        void theQuickstartDelivers(Defaults defaults) throws Exception {
-            assertNoWarning(runTheQuickstart("release-10", defaults));
+        @ValueSource(strings = {"release-10", "release-11"})
+        void theQuickstartDelivers(String release) throws Exception {
+            assertNoWarning(runTheQuickstart(release));
         }
 
         @ParameterizedTest
-        @EnumSource
-        void eachTenantGetsItsOwnInvoice(Defaults defaults) throws Exception {
-            assertNoWarning(billTwoTenants("release-10", defaults));
+        @ValueSource(strings = {"release-10", "release-11"})
+        void eachTenantGetsItsOwnInvoice(String release) throws Exception {
+            assertNoWarning(billTwoTenants(release));
         }
 
         private static void assertNoWarning(List<String> log) {
@@ -76,21 +68,21 @@ class ReleasedWarIT {
     @ParameterizedTest
     @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8", "release-9"})
     void anOrderIsPublishedAndBilled(String release) throws Exception {
-        billAnOrder(release, Defaults.OWN);
+        billAnOrder(release);
     }
 
     /** Returns the logs of both servers. */
-    private List<String> billAnOrder(String release, Defaults defaults) throws Exception {
+    private List<String> billAnOrder(String release) throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 3);
             kafka.createTopic("invoices", 3);
-            try (PayaraMicro orders = start(release, "orders", defaults, postgres, kafka)) {
+            try (PayaraMicro orders = start(release, "orders", postgres, kafka)) {
                 orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
                 new ShopClient(orders.uri().resolve("api/"))
                         .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
 
-                try (PayaraMicro billing = start(release, "billing", defaults, postgres, kafka)) {
+                try (PayaraMicro billing = start(release, "billing", postgres, kafka)) {
                     ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
                     billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
                     await().atMost(ShopClient.TIMEOUT)
@@ -108,12 +100,12 @@ class ReleasedWarIT {
     @ParameterizedTest
     @ValueSource(strings = {"release-2", "release-8", "release-9"})
     void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
-        runTheQuickstart(release, Defaults.OWN);
+        runTheQuickstart(release);
     }
 
     /** Returns the server's log. */
-    private List<String> runTheQuickstart(String release, Defaults defaults) throws Exception {
-        War war = recorded(release, "shop", defaults).withLibrariesOf(GettingStarted.WAR, jar -> true);
+    private List<String> runTheQuickstart(String release) throws Exception {
+        War war = recorded(release, "shop").withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("shop"))
@@ -131,13 +123,13 @@ class ReleasedWarIT {
     @ParameterizedTest
     @ValueSource(strings = {"release-4", "release-5", "release-8", "release-9"})
     void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
-        billTwoTenants(release, Defaults.OWN);
+        billTwoTenants(release);
     }
 
     /** Returns the server's log. */
-    private List<String> billTwoTenants(String release, Defaults defaults) throws Exception {
+    private List<String> billTwoTenants(String release) throws Exception {
         List<String> lines = new ArrayList<>();
-        War war = recorded(release, "tenants", defaults).withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
+        War war = recorded(release, "tenants").withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
         Server.WILDFLY.run(war.path(), directory, (server, log) -> {
             URI orders = server.resolve("tenants/api/orders");
             Map<String, Integer> totals = Map.of("acme", 10, "globex", 20);
@@ -162,24 +154,14 @@ class ReleasedWarIT {
         return ShopClient.send(request.header("Tenant", tenant));
     }
 
-    private War recorded(String release, String name, Defaults defaults) throws IOException {
+    private War recorded(String release, String name) throws IOException {
         String folder = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
-        War war = War.copy(
+        return War.copy(
                 GettingStarted.CHECKOUT.resolve("compatibility/apps/" + folder + "/" + name + ".war"), directory);
-        if (defaults == Defaults.SET_5) {
-            try (FileSystem files = FileSystems.newFileSystem(war.path())) {
-                Path config = files.getPath("WEB-INF/classes", GettingStarted.CONFIG);
-                String own = Files.readString(config);
-                assertThat(own).containsOnlyOnce("outbox.defaults=4");
-                Files.writeString(config, own.replace("outbox.defaults=4", "outbox.defaults=5"));
-            }
-        }
-        return war;
     }
 
-    private PayaraMicro start(String release, String name, Defaults defaults, Postgres postgres, KafkaBroker kafka)
-            throws IOException {
-        War war = recorded(release, name, defaults);
+    private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        War war = recorded(release, name);
         switch (release) {
             // Its poms know no starter, and so get nothing that only the starter adds.
             case "release-1" ->

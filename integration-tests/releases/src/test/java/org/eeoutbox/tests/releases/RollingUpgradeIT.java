@@ -5,7 +5,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Runs {@link RollingUpgrade} for each release since the third, and {@link UpgradeAndRollback} since the ninth. */
+@Tag("guard")
 class RollingUpgradeIT {
+    private static final List<String> ALL_NODES_REPORT = List.of(
+            "running", "running running", "running stopped", "running running stopped", "running stopped stopped");
 
     @Nested
     class FromTheThirdRelease extends RollingUpgrade {
@@ -57,10 +60,17 @@ class RollingUpgradeIT {
     }
 
     @Nested
-    @Tag("smoke")
     class FromTheTenthRelease extends RollingUpgrade {
         FromTheTenthRelease() {
             super("6c7e4910", 9);
+        }
+    }
+
+    @Nested
+    @Tag("smoke")
+    class FromTheEleventhRelease extends RollingUpgrade {
+        FromTheEleventhRelease() {
+            super("528b2640", 10);
         }
     }
 
@@ -74,14 +84,14 @@ class RollingUpgradeIT {
     @Nested
     class FromTheTenthReleaseAndBack extends UpgradeAndRollback {
         FromTheTenthReleaseAndBack() {
-            super(
-                    "6c7e4910",
-                    List.of(
-                            "running",
-                            "running running",
-                            "running stopped",
-                            "running running stopped",
-                            "running stopped stopped"));
+            super("6c7e4910", ALL_NODES_REPORT);
+        }
+    }
+
+    @Nested
+    class FromTheEleventhReleaseAndBack extends UpgradeAndRollback {
+        FromTheEleventhReleaseAndBack() {
+            super("528b2640", ALL_NODES_REPORT);
         }
     }
 }

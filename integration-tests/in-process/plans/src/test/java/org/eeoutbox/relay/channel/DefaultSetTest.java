@@ -34,8 +34,8 @@ class DefaultSetTest {
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
-    void withoutTheKeyEveryDefaultIsThatOfRelease10() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/release-10/outbox-api.jar")
+    void withoutTheKeyEveryDefaultIsThatOfRelease11() throws Exception {
+        URL jar = Path.of("../../../compatibility/api/release-11/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();

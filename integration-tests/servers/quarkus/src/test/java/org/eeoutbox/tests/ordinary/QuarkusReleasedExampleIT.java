@@ -23,15 +23,12 @@ class QuarkusReleasedExampleIT {
                 .contains("Tests run: " + tests + ", Failures: 0, Errors: 0");
     }
 
-    /** Set 4 is the example's own. */
+    /** Release 10's is on set 4, and release 11's on set 5. */
     @ParameterizedTest
-    @ValueSource(ints = {4, 5})
-    void theExampleOfRelease10LogsNoWarning(int defaults) throws IOException {
-        String config = "src/main/resources/application.properties";
+    @ValueSource(strings = {"release-10", "release-11"})
+    void theExampleLogsNoWarning(String release) throws IOException {
         QuarkusProject project =
-                QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-10/quarkus"));
-        project.replace(config, "outbox.defaults=4", "outbox.defaults=" + defaults);
-        assertThat(project.directory().resolve(config)).content().contains("outbox.defaults=" + defaults);
+                QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/" + release + "/quarkus"));
 
         String output = project.maven("verify");
 

@@ -1,0 +1,1 @@
+../release-10/moved.sed
