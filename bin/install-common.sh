@@ -1,20 +1,23 @@
 # shellcheck shell=bash
-# Functions shared by the install-* scripts, which source this file.
+# Functions shared by the scripts that fill the cache, which source this file.
 
 refuse() {
   printf "%s: %s\nTry 'bin/%s --help'.\n" "${0##*/}" "$1" "${0##*/}" >&2
   exit 2
 }
 
+# org.eeoutbox.lab looks in the same place. The XDG specification has a relative path ignored.
+cache_directory() {
+  [[ ${XDG_CACHE_HOME:-} == /* ]] && echo "$XDG_CACHE_HOME/ee-outbox" || echo "$HOME/.cache/ee-outbox"
+}
+
 # install_package TITLE DIRECTORY PACKAGE PROGRAM [ARGUMENT...]
 # Installs a conda-forge package into the cache unless it is there, and prints its directory.
 # The installation is complete once its PROGRAM has run successfully.
 install_package() {
-  local title=$1 directory=$2 package=$3 program=$4 cache prefix installer
+  local title=$1 directory=$2 package=$3 program=$4 prefix installer
   shift 4
-  # org.eeoutbox.lab looks in the same place. The XDG specification has a relative path ignored.
-  [[ ${XDG_CACHE_HOME:-} == /* ]] && cache=$XDG_CACHE_HOME || cache=$HOME/.cache
-  prefix=$cache/ee-outbox/$directory
+  prefix=$(cache_directory)/$directory
 
   if [[ ! -f $prefix/installed || ! -x $prefix/bin/$program ]]; then
     installer=$(command -v micromamba || command -v mamba || command -v conda) ||

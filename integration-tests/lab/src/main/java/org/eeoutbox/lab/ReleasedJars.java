@@ -14,10 +14,10 @@ public final class ReleasedJars {
 
     /** Returns the jar of {@code api}, {@code jpa} or {@code ejb-relay}, and builds the release unless it is cached. */
     public static Path of(String commit, String module) throws IOException {
-        Path compatibility = Checkout.root().resolve("compatibility");
-        Path jar = compatibility.resolve(Path.of("jars", commit, "outbox-" + module + ".jar"));
+        Path jar = MySql.cache().resolve(Path.of("ee-outbox", "releases", commit, "outbox-" + module + ".jar"));
         if (Files.notExists(jar)) {
-            String script = compatibility.resolve("build-release").toString();
+            String script =
+                    Checkout.root().resolve("compatibility/build-release").toString();
             String repository = "-Dmaven.repo.local=" + Maven.ofThisBuild().repository();
             Command.run(Files.createDirectories(Path.of("target")), List.of(script, commit, repository));
         }
