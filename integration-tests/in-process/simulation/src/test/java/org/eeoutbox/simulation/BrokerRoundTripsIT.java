@@ -2,8 +2,7 @@ package org.eeoutbox.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.eeoutbox.internal.config.Setting.DEFAULTS;
+import static org.eeoutbox.simulation.RecordedNode.eventually;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -11,7 +10,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,19 +18,13 @@ import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.simulation.host.Application;
-import org.eeoutbox.simulation.host.Database;
 import org.eeoutbox.simulation.host.Databases;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,9 +48,9 @@ class BrokerRoundTripsIT {
     private final AtomicLong clock = new AtomicLong();
     private Duration tick = Duration.ZERO;
     private long offset;
-    private Database database;
-    private Application application;
-    private org.eeoutbox.relay.node.Node node;
+
+    @AutoClose
+    private RecordedNode server;
 
     @ApplicationScoped
     static class Billing {
@@ -73,8 +65,7 @@ class BrokerRoundTripsIT {
             if (name.equals("poison")) {
                 throw new IllegalArgumentException("Cannot bill it");
             }
-            try (Connection connection =
-                    InitialContext.<DataSource>doLookup("java:app/jdbc/shop").getConnection()) {
+            try (Connection connection = RecordedNode.connection()) {
                 Sql.verbatim(connection).update("INSERT INTO effect VALUES (?)", name);
             }
             CALLED.add(name);
@@ -176,55 +167,18 @@ class BrokerRoundTripsIT {
         });
     }
 
-    private static void eventually(Callable<Boolean> condition) {
-        await().atMost(Duration.ofMinutes(1))
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
-    }
-
     /** The consumers' clock advances only by the tick, so that no call becomes slow. */
     @BeforeEach
     void deploy() throws SQLException {
         CALLED.clear();
-        database = POSTGRESQL.create(CALLS::through);
-        try (Connection connection = database.source().getConnection()) {
-            Sql.verbatim(connection).execute("CREATE TABLE effect (name text)");
-        }
-        application = new Application(
-                database,
-                Map.ofEntries(
-                        Map.entry("outbox.defaults", DEFAULTS.max()),
-                        Map.entry("outbox.schema", "create"),
-                        Map.entry("outbox.shards", Integer.toString(Settings.SHARDS)),
-                        Map.entry(Settings.INCOMING + "connector", "smallrye-kafka"),
-                        Map.entry(Settings.INCOMING + "group.id", "shop")),
-                List.of(Billing.class));
-        node = new SimulatedHost(
-                        application,
-                        database.source(),
-                        this::newThread,
-                        UnaryOperator.identity(),
-                        System::nanoTime,
-                        clock::get,
-                        Duration.ofHours(1))
-                .start();
-        node.delivery().orElseThrow().subscribe("orders", FlowAdapters.toPublisher(topic), message -> null);
-        node.startConsumers();
+        server = new RecordedNode(
+                POSTGRESQL.create(CALLS::through),
+                Map.of(Settings.INCOMING + "connector", "smallrye-kafka", Settings.INCOMING + "group.id", "shop"),
+                List.of(Billing.class),
+                System::nanoTime,
+                clock::get);
+        server.node.delivery().orElseThrow().subscribe("orders", FlowAdapters.toPublisher(topic), message -> null);
+        server.node.startConsumers();
         eventually(topic::hasSubscribers);
-    }
-
-    private Thread newThread(Runnable task) {
-        Thread thread = new Thread(task);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(application.loader());
-        return thread;
-    }
-
-    @AfterEach
-    void undeploy() {
-        node.stop(Duration.ofSeconds(1));
-        application.close();
-        database.close();
     }
 }

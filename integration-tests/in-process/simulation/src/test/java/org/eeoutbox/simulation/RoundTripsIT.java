@@ -2,8 +2,7 @@ package org.eeoutbox.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static org.eeoutbox.internal.config.Setting.DEFAULTS;
+import static org.eeoutbox.simulation.RecordedNode.eventually;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -17,27 +16,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
-import javax.naming.InitialContext;
 import javax.naming.NamingException;
-import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.simulation.host.Application;
-import org.eeoutbox.simulation.host.Database;
 import org.eeoutbox.simulation.host.Databases;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 import org.eeoutbox.spi.Tenants;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,15 +48,11 @@ class RoundTripsIT {
 
     private static final DriverCalls CALLS = new DriverCalls(() -> true);
 
-    /** On a server the heartbeats renew the list of nodes, and most of these tests have none. */
-    private static final Duration LEASE = Duration.ofHours(1);
-
     /** Measured by running the same test with the jars of release 10. */
     private static final int IDLE_ROUND_TRIPS_OF_RELEASE_10 = 150;
 
-    private Database database;
-    private Application application;
-    private org.eeoutbox.relay.node.Node node;
+    @AutoClose
+    private RecordedNode server;
 
     @Outboxed(aggregate = "order", type = "order.placed", channel = "orders")
     public record Placed(@AggregateId String order, String name) {}
@@ -88,8 +76,7 @@ class RoundTripsIT {
             if (event.name().equals("poison")) {
                 throw new IllegalArgumentException("Cannot bill it");
             }
-            try (Connection connection =
-                    InitialContext.<DataSource>doLookup("java:app/jdbc/shop").getConnection()) {
+            try (Connection connection = RecordedNode.connection()) {
                 Sql.verbatim(connection).update("INSERT INTO effect VALUES (?)", event.name());
                 if (event.name().equals("catches an error")) {
                     assertThatThrownBy(() -> Sql.verbatim(connection).execute("SELECT 1 / 0"))
@@ -112,7 +99,7 @@ class RoundTripsIT {
         deliver(new Placed("a", "second"));
 
         assertThat(deliver(new Placed("a", "third"))).hasSize(7);
-        assertThat(strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
+        assertThat(server.strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
     }
 
     @Test
@@ -123,10 +110,10 @@ class RoundTripsIT {
 
         deliver(new Placed("b", "poison"), new Placed("b", "in the same claim"));
         deliver(new Placed("b", "in a later claim"));
-        eventually(() -> strings("SELECT id FROM outbox_waiting").size() == 3);
+        eventually(() -> server.strings("SELECT id FROM outbox_waiting").size() == 3);
 
         assertThat(deliver(new Placed("a", "third"))).hasSize(7);
-        assertThat(strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
+        assertThat(server.strings("SELECT name FROM effect")).containsExactlyInAnyOrder("first", "second", "third");
     }
 
     /** PostgreSQL turns the commit into a rollback, and its driver reports success. */
@@ -136,10 +123,10 @@ class RoundTripsIT {
 
         deliver(new Placed("a", "catches an error"));
         // On a busy machine, the call outlasts its claim.
-        eventually(() -> !strings("SELECT reason FROM outbox_waiting").contains("running"));
+        eventually(() -> !server.strings("SELECT reason FROM outbox_waiting").contains("running"));
 
-        assertThat(strings("SELECT name FROM effect")).isEmpty();
-        assertThat(strings("SELECT error FROM outbox_waiting"))
+        assertThat(server.strings("SELECT name FROM effect")).isEmpty();
+        assertThat(server.strings("SELECT error FROM outbox_waiting"))
                 .singleElement()
                 .asString()
                 .contains("PostgreSQL has aborted its transaction");
@@ -163,11 +150,12 @@ class RoundTripsIT {
         Runnable heartbeats = () -> {
             for (int second = 0; second < 60; second++) {
                 clock.addAndGet(Duration.ofSeconds(1).toNanos());
-                node.tick();
-                node.report();
+                server.node.tick();
+                server.node.report();
             }
         };
-        CompletableFuture.runAsync(heartbeats, task -> newThread(task).start()).join();
+        CompletableFuture.runAsync(heartbeats, task -> server.newThread(task).start())
+                .join();
     }
 
     private void deploy(String onFailure) throws SQLException {
@@ -175,76 +163,32 @@ class RoundTripsIT {
     }
 
     private void deploy(String onFailure, LongSupplier clock) throws SQLException {
-        database = POSTGRESQL.create(CALLS::through);
-        try (Connection connection = database.source().getConnection()) {
-            Sql.verbatim(connection).execute("CREATE TABLE effect (name text)");
-        }
-        application = new Application(
-                database,
-                Map.of(
-                        "outbox.defaults",
-                        DEFAULTS.max(),
-                        "outbox.schema",
-                        "create",
-                        "outbox.shards",
-                        Integer.toString(Settings.SHARDS),
-                        "outbox.attempts.min-delay",
-                        "1h",
-                        "outbox.attempts.max-delay",
-                        "1h",
-                        "outbox.consumer.orders.on-failure",
-                        onFailure),
-                List.of(Placed.class, Shop.class));
-        node = new SimulatedHost(
-                        application, database.source(), this::newThread, UnaryOperator.identity(), clock, clock, LEASE)
-                .start();
-        node.startConsumers();
-    }
-
-    private Thread newThread(Runnable task) {
-        Thread thread = new Thread(task);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(application.loader());
-        return thread;
-    }
-
-    @AfterEach
-    void undeploy() {
-        node.stop(Duration.ofSeconds(1));
-        application.close();
-        database.close();
+        Map<String, String> settings = Map.of(
+                "outbox.attempts.min-delay", "1h",
+                "outbox.attempts.max-delay", "1h",
+                "outbox.consumer.orders.on-failure", onFailure);
+        server = new RecordedNode(
+                POSTGRESQL.create(CALLS::through), settings, List.of(Placed.class, Shop.class), clock, clock);
+        server.node.startConsumers();
     }
 
     private record Commit(Set<ShardId> shards, List<Captured> events) implements CapturedEvents {}
 
     /** Commits events of one aggregate, waits until they are settled, and returns the round trips up to the first effect. */
     private List<String> deliver(Placed... events) throws SQLException {
-        application.call(() -> {
-            application.beans().select(Shop.class).get().fire(List.of(events));
+        server.application.call(() -> {
+            server.application.beans().select(Shop.class).get().fire(List.of(events));
             return true;
         });
         String pending = "SELECT shard FROM outbox_event WHERE channel = 'orders'";
-        List<String> shards = strings(pending);
+        List<String> shards = server.strings(pending);
         CALLS.begin();
         shards.stream()
                 .findFirst()
-                .ifPresent(shard -> node.committed(new CommittedEvents(
+                .ifPresent(shard -> server.node.committed(new CommittedEvents(
                         new Commit(Set.of(new ShardId("orders", Integer.parseInt(shard))), List.of()),
                         Tenants.DEFAULT_STORE)));
-        eventually(() -> strings(pending).isEmpty());
+        eventually(() -> server.strings(pending).isEmpty());
         return CALLS.recorded();
-    }
-
-    private List<String> strings(String query) throws SQLException {
-        try (Connection connection = database.source().getConnection()) {
-            return Sql.verbatim(connection).strings(query);
-        }
-    }
-
-    private static void eventually(Callable<Boolean> condition) {
-        await().atMost(Duration.ofMinutes(1))
-                .pollInSameThread()
-                .pollInterval(Duration.ofMillis(20))
-                .until(condition);
     }
 }
