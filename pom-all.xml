@@ -25,9 +25,12 @@
     <module>integration-tests/faults/app</module>
     <module>integration-tests/faults/rig</module>
     <module>integration-tests/faults/stores-app</module>
+    <module>integration-tests/in-process/delivery</module>
     <module>integration-tests/in-process/event-classes</module>
     <module>integration-tests/in-process/kit</module>
+    <module>integration-tests/in-process/plans</module>
     <module>integration-tests/in-process/reprocess</module>
+    <module>integration-tests/in-process/simulation</module>
     <module>integration-tests/manual</module>
     <module>integration-tests/mutate</module>
     <module>integration-tests/releases</module>
@@ -52,10 +55,10 @@
 
   <profiles>
     <profile>
-      <!-- The default tier does not build these modules, so the smoke tier has all of their unit tests. -->
+      <!-- The default tier does not build these modules, so their unit tests need no tag for the smoke tier. -->
       <id>smoke</id>
       <properties>
-        <unit.tags>${all.tags}</unit.tags>
+        <unit.tags>!full</unit.tags>
       </properties>
     </profile>
   </profiles>

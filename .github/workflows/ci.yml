@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, jdk, default, databases, delivery, brokers, servers, applications]
+        stage: [lint, default, databases, delivery, brokers, servers, applications]
     steps:
       - uses: actions/checkout@v5
         with:

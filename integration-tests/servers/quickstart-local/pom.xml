@@ -15,6 +15,7 @@
 
   <properties>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
+    <lint.sources>${quickstart}/src/main/java,${project.build.sourceDirectory}</lint.sources>
   </properties>
 
   <dependencies>

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.sql.PreparedStatement;
@@ -16,6 +17,7 @@ import java.util.Set;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 @AnalyzeClasses(packages = "org.eeoutbox.jpa", importOptions = DoNotIncludeTests.class)
+@ArchTag("smoke")
 class ArchitectureTest {
 
     private static final String ROOT = "org.eeoutbox.jpa";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker contract against an Artemis process, through its plain connection factory. */
-@Tag("smoke")
+@Tag("guards-only")
 class ArtemisIT extends BrokerContract {
     private static ArtemisBroker broker;
 
@@ -130,6 +130,7 @@ class ArtemisIT extends BrokerContract {
     }
 
     @Test
+    @Tag("guard")
     void aRelayThatEndsBetweenAckAndSettlementLeavesNoDuplicate() throws Exception {
         createDestination("once");
         appendRound("once", 1);
@@ -191,6 +192,7 @@ class ArtemisIT extends BrokerContract {
     }
 
     @Test
+    @Tag("guard")
     void anIncomingChannelRedeliversAfterANackAndAfterAnOutage() throws Exception {
         createDestination("inbound");
         append("inbound", "a", null, "{\"x.y\":\"z\"}");

@@ -9,8 +9,10 @@ import static org.eeoutbox.kafka.ScriptedMember.TOPIC;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guard")
 class CommitsTest {
 
     private final ScriptedMember member = new ScriptedMember("auto.offset.reset=latest");

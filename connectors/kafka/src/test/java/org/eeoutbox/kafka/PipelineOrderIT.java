@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka stores no successor of a failed record. Unless a test sets {@code batch.size}, each record is a request. */
 @Tag("smoke")
+@Tag("guard")
 class PipelineOrderIT {
 
     private static final String ACK = "ack";

@@ -15,7 +15,6 @@ import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The broker contract, and what else needs the relay. */
@@ -38,7 +37,6 @@ class RabbitContractIT extends BrokerContract {
     }
 
     @Test
-    @Tag("smoke")
     void anUnroutableEventIsSettledOnlyOnceAQueueIsBound() throws Exception {
         settings.put("mp.messaging.outgoing.unbound.exchange.name", "things");
         settings.put("outbox.attempts.max", "1");
@@ -58,7 +56,6 @@ class RabbitContractIT extends BrokerContract {
     }
 
     @Test
-    @Tag("smoke")
     void oversizedEventsCostOthersNeitherAnAttemptNorADuplicate() throws Exception {
         settings.put("mp.messaging.outgoing.mixed.confirm-timeout", "1min");
         settings.put("outbox.attempts.max", "1");

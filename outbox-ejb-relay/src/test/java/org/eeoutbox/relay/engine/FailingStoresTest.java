@@ -11,9 +11,11 @@ import java.util.List;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.relay.StoreStatus.State;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A listed store's failure touches no other store, is reported, and ends by itself. */
+@Tag("guard")
 class FailingStoresTest extends StoresFixture {
 
     @Test

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.OutboxEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guard")
 class RelayHoldTest extends RelayFixture {
 
     private static final Duration HOLD = Duration.ofSeconds(60);

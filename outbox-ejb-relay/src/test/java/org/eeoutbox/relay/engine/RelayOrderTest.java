@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("guard")
 class RelayOrderTest extends RelayFixture {
 
     private final ScheduledExecutorService network = Executors.newScheduledThreadPool(4);

@@ -19,6 +19,7 @@ import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guard")
 class RelayQuarantineTest extends RelayFixture {
 
     private static final RelayConfig HOLDING = fiveAttempts(Map.of());

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("guard")
 class RelayRolloutTest extends RelayFixture {
 
     private static final int AGGREGATES = 1_000;

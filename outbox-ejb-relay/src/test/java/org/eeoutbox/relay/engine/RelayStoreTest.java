@@ -9,10 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.spi.ShardId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("guard")
 class RelayStoreTest extends RelayFixture {
 
     @ParameterizedTest

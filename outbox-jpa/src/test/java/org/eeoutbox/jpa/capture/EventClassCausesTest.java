@@ -28,6 +28,7 @@ import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Warnings and errors name the property and the real cause, and strict mode rejects none of the warnings. */
 @SuppressWarnings("JavaUtilDate") // Applications still have it in their events.
+@Tag("smoke")
 public class EventClassCausesTest {
 
     private final Logger log = Logger.getLogger("org.eeoutbox.capture");

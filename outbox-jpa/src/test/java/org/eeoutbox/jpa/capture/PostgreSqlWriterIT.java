@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlWriterIT extends WriterContract {
 
     private static PostgreSqlServer postgres;

@@ -4,7 +4,9 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("guard")
 class H2InboxTest extends InboxContract {
 
     private static JdbcConnectionPool pool;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
+@Tag("guard")
 class MySqlInboxIT extends InnoDbInboxContract {
 
     private static MySqlServer mySql;

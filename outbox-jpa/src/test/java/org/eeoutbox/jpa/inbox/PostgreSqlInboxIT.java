@@ -25,6 +25,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
 
 @Tag("default")
+@Tag("guard")
 class PostgreSqlInboxIT extends InboxContract {
 
     private static PostgreSqlServer postgres;

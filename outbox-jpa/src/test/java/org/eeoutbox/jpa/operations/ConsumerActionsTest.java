@@ -15,11 +15,13 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which row a pause or a resume changes, and what it tells the operator about the consumer's events. */
+@Tag("smoke")
 class ConsumerActionsTest {
 
     private static final Intent WHY = Intent.because("test");

@@ -9,7 +9,9 @@ import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class H2AggregateViewTest extends AggregateViewContract {
 
     @AutoClose("dispose")

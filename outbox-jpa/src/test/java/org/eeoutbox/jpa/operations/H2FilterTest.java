@@ -7,8 +7,10 @@ import org.h2.jdbcx.JdbcConnectionPool;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 @NullMarked
+@Tag("smoke")
 class H2FilterTest extends FilterContract {
 
     @AutoClose("dispose")

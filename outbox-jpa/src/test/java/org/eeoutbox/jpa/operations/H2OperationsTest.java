@@ -22,8 +22,10 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class H2OperationsTest extends BulkContract {
 
     private static JdbcConnectionPool pool;

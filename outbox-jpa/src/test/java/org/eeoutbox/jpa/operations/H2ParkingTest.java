@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.operations;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 
+@Tag("guard")
 class H2ParkingTest extends TenantErasureContract {
 
     @AutoClose("dispose")

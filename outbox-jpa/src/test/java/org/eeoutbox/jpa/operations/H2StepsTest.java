@@ -5,7 +5,7 @@ import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
-@Tag("smoke")
+@Tag("full")
 class H2StepsTest extends IncidentContract {
 
     @AutoClose("dispose")

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a claim reads about the parked queues of its events' aggregates. */
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlClaimedQueuesIT {
 
     private static final String BILLING = "orders@billing";

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlParkingIT extends TenantErasureContract {
 
     @AutoClose

@@ -30,11 +30,13 @@ import org.eeoutbox.operations.Repair;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls every method of both beans. A new method needs the operator's role, unless it is added to {@link #OF_VIEWERS}. */
 @NullMarked
+@Tag("smoke")
 class RolesTest {
 
     private static final Set<String> OF_VIEWERS = Set.of(

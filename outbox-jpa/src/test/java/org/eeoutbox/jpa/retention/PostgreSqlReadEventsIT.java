@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** With a reader that reads when it is told to. */
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlReadEventsIT {
 
     private static final String SLOT = "SELECT pg_create_logical_replication_slot('reader', 'pgoutput')";

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlRetentionIT extends SharedTablesContract {
 
     private static PostgreSqlServer postgres;

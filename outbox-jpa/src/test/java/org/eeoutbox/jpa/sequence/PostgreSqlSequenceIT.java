@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlSequenceIT extends SequenceContract {
 
     @AutoClose

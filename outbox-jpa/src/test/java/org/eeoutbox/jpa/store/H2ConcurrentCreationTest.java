@@ -14,10 +14,12 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** WildFly starts its WARs at once, and by default they all use one H2 database. */
+@Tag("smoke")
 class H2ConcurrentCreationTest {
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();

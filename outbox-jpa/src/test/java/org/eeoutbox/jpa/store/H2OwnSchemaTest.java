@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.store;
 import org.junit.jupiter.api.Tag;
 
 /** The same with tables that have their names from the script, in a schema that is not the connection's. */
-@Tag("smoke")
+@Tag("full")
 class H2OwnSchemaTest extends H2OutboxStoreTest {
 
     @Override

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
+@Tag("guard")
 class MariaDbOutboxStoreIT extends InnoDbStoreContract {
 
     private static MariaDbServer mariaDb;

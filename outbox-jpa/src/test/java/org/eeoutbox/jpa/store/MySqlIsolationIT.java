@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 class MySqlIsolationIT extends InnoDbIsolationContract {
 
     @BeforeAll

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 class MySqlOutboxStoreIT extends InnoDbStoreContract {
 
     private static MySqlServer mySql;

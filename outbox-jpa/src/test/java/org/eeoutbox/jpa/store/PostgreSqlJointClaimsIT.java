@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Claims of several shards that share their statements. An event is named by its aggregate and its sequence, as in a1. */
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlJointClaimsIT {
 
     private static final List<ShardId> SHARDS = IntStream.range(0, 8)

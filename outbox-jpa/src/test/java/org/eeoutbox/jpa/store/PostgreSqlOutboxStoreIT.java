@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Tag("default")
+@Tag("guard")
 class PostgreSqlOutboxStoreIT extends ServerStoreContract {
 
     private static final int WRITERS = 16;

@@ -3,7 +3,9 @@ package org.eeoutbox.jpa.upgrade;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 
+@Tag("smoke")
 class H2UpgradeTest extends UpgradeContract {
 
     H2UpgradeTest() {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of events between a commit and a message-driven bean, whatever happens to the server. */
+@Tag("guard")
 class FollowerIT extends FollowedServer {
 
     /** How often others write 20 MB; {@code -Doutbox.test.loads=100} makes it 2 GB. */

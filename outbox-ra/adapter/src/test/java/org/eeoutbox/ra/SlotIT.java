@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the adapter needs of a server, and what becomes of events when slot or publication are not what they were. */
+@Tag("guard")
 class SlotIT extends FollowedServer {
 
     @Test

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Logical replication copies neither new partitions nor the value of a sequence. */
 @Tag("smoke")
+@Tag("guard")
 class DatabaseMoveIT {
     private static final String OWNER = "postgres";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -12,11 +12,9 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.OutboxInspection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-@Tag("smoke")
 class DoctorPostgreSqlIT extends DoctorContract {
 
     private Postgres server;

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class LargeSequenceTest {
 
     private static final String ID = "019aa000-0000-7000-8000-000000000001";

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a dry run to the change: the printed command is pasted into a shell. Two channels have one pending event each. */
-@Tag("smoke")
+@Tag("full")
 class PreviewTest {
 
     private static final String DISCARD = "discard --include-unpublished ";

@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +95,6 @@ class PrintedAdviceIT {
     }
 
     @Test
-    @Tag("smoke")
     void theCommandFromTheStartRemovesOnlyEventsFromBeforeTheReset() throws SQLException {
         shop.maxBytes = 5;
         shop.fire("2", "[1,2,3]");

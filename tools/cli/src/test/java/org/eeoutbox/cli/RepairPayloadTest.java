@@ -10,10 +10,12 @@ import java.util.Optional;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("smoke")
 class RepairPayloadTest {
 
     private static final String TEXT = "{\"a\": \"é 漢 🎉\",\r\n \"n\": 1.10}\r\n";

@@ -11,9 +11,11 @@ import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands where the tenants acme and globex each have a blocked order 42. */
+@Tag("smoke")
 class TenantsTest {
 
     private static final UUID OF_ACME = new UUID(1, 1);

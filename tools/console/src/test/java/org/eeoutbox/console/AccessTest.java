@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("smoke")
 class AccessTest extends EmbeddedConsole {
 
     private static final Client ANONYMOUS = new Client(BASE, "");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.eeoutbox.operations.EventContent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("smoke")
 class BinaryContentTest {
 
     /** All are valid UTF-8. The last is a parked Protobuf message, whose line feed a form would drop or change. */

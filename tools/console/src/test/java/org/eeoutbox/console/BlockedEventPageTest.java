@@ -2,8 +2,10 @@ package org.eeoutbox.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class BlockedEventPageTest extends EmbeddedConsole {
 
     private static final String SUCCESSOR = "event?id=" + Tables.SUCCESSOR;

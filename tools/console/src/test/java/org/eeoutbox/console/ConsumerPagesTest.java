@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.console.Client.Reply;
 import org.eeoutbox.internal.relay.StalledConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parked events, slow calls, and events that wait without having failed. */
+@Tag("smoke")
 class ConsumerPagesTest extends EmbeddedConsole {
 
     private static final String CHANNEL = "orders@" + Tables.MARKUP;

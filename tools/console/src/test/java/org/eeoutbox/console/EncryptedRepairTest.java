@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
+@Tag("smoke")
 class EncryptedRepairTest extends EmbeddedConsole {
 
     private static final String ORIGINAL = "019aa000-0000-7000-8000-000000000001";
@@ -38,7 +39,6 @@ class EncryptedRepairTest extends EmbeddedConsole {
         }
     }
 
-    @Tag("smoke")
     @ParameterizedTest
     @ValueSource(strings = {"", "another producer's id", ORIGINAL})
     void thePagesCommandsRepairAndRepublishIt(String parkedId, @TempDir Path directory) throws IOException {
@@ -71,7 +71,6 @@ class EncryptedRepairTest extends EmbeddedConsole {
                 .containsExactly(reason);
     }
 
-    @Tag("smoke")
     @Test
     void theLastCommandEndsTheDelayOfAnEventThatIsStillRetried(@TempDir Path directory) throws IOException {
         TABLES.postpone("retry", "IllegalArgumentException");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The buttons that retry or discard events which are not quarantined. */
+@Tag("smoke")
 class IncidentActionsTest extends EmbeddedConsole {
 
     private static Reply press(String page, String button) {

@@ -11,8 +11,10 @@ import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.Partition;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.internal.relay.StalledConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class IncomingPageTest extends EmbeddedConsole {
 
     private static final Optional<Instant> SINCE = Optional.of(Instant.parse("2030-01-02T03:04:05Z"));

@@ -14,12 +14,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("smoke")
 class InputTest extends EmbeddedConsole {
 
     private static void assertNoMarkup(Reply reply) {

@@ -10,11 +10,13 @@ import java.util.stream.Collectors;
 import org.eeoutbox.console.Client.Reply;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lists' suggestions, and their selection of rows. */
+@Tag("smoke")
 class ListFormsTest extends EmbeddedConsole {
 
     private static List<String> suggested(Document page, String filter) {

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.relay.RelayStatus.Channel;
 import org.eeoutbox.internal.relay.RelayStatus.Sample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The overview of 20 channels, of which the last in the alphabet has a sick consumer. */
+@Tag("smoke")
 class ManyChannelsTest extends EmbeddedConsole {
 
     private static final List<String> CHANNELS = ConsoleRoute.names(

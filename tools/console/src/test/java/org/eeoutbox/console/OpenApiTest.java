@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.console.Client.Reply;
 import org.eeoutbox.internal.relay.StalledConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("smoke")
 class OpenApiTest extends EmbeddedConsole {
 
     private static final JsonObject DOCUMENT =

@@ -10,10 +10,12 @@ import org.eeoutbox.console.Client.Reply;
 import org.eeoutbox.internal.consumer.Parking;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("smoke")
 class OverviewTest extends EmbeddedConsole {
 
     /** Billing has quarantined 15 events. In the order of names, orders-eu stands between orders and its consumers. */

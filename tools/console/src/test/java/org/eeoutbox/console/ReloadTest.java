@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A reload, like a second click, sends the last form again. */
+@Tag("smoke")
 class ReloadTest extends EmbeddedConsole {
 
     private static final String REPEATED = "has already run";

@@ -3,8 +3,10 @@ package org.eeoutbox.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.eeoutbox.console.Client.Reply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class ScheduledPageTest extends EmbeddedConsole {
 
     @Test

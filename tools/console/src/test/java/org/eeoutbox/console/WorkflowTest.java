@@ -7,11 +7,13 @@ import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("smoke")
 class WorkflowTest extends EmbeddedConsole {
 
     private static Reply editor() {

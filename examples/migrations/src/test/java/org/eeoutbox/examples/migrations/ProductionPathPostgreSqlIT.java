@@ -1,10 +1,8 @@
 package org.eeoutbox.examples.migrations;
 
 import org.eeoutbox.lab.Postgres;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("smoke")
 class ProductionPathPostgreSqlIT {
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** On Artemis, where one commit acks all the messages that the channel has received. */
 @Timeout(300)
 @Tag("smoke")
+@Tag("guard")
 class JmsLoopbackIT extends LoopbackContract {
 
     /** A stop that waits for all of it fails its test. */

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Typed consumers without the inbox, so that every repeated or stale call shows. */
+@Tag("guard")
 class OutboxKafkaConsumerIT {
 
     private static final String CONCURRENCY = "outbox.consumer.steps.concurrency";

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which records a channel of outbox-kafka gets, and what it says of the others. Its user has only the manual's two ACLs. */
 @Tag("old-client")
+@Tag("guard")
 class OutboxKafkaPositionsIT {
 
     private static final String LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 
 /** On the application's own quorum queue. */
 @Tag("smoke")
+@Tag("guard")
 class RabbitLoopbackIT extends LoopbackContract {
     private static RabbitMqBroker broker;
     private static Connection connection;

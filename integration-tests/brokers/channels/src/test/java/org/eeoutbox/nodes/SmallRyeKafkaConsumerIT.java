@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Typed consumers without the inbox, behind smallrye-kafka. The aggregate of a step is its partition's number. */
+@Tag("guard")
 class SmallRyeKafkaConsumerIT {
 
     private static final String CONCURRENCY = "outbox.consumer.steps.concurrency";

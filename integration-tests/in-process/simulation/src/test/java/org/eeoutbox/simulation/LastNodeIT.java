@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stop of a consumer's last node that the random releases rarely reach. */
 @Tag("smoke")
+@Tag("guard")
 class LastNodeIT {
 
     private static final long LOCAL_SEED = 0;

@@ -8,7 +8,8 @@ import org.eeoutbox.simulation.host.Databases.Product;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("default")
+@Tag("smoke")
+@Tag("guard")
 class SimulationIT {
 
     private static final int FIRST_SEEDS = 4 * Deployments.SEEDS_EACH;
@@ -19,14 +20,12 @@ class SimulationIT {
     }
 
     @Test
-    @Tag("smoke")
     void consumingKeepsItsPromisesOnH2() throws Exception {
         int remaining = Deployments.DEFAULT_SEEDS - FIRST_SEEDS;
         assertThat(failures(Product.H2, FIRST_SEEDS, remaining)).isEmpty();
     }
 
     @Test
-    @Tag("smoke")
     void aRunningConsumerMissesNothingDuringReleases() throws Exception {
         assertThat(failuresOfReleases(Product.H2, 0, FIRST_SEEDS)).isEmpty();
     }

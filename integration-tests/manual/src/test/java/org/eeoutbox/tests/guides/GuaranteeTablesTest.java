@@ -20,10 +20,14 @@ class GuaranteeTablesTest {
     private static final Path PAGE = Guide.CHECKOUT.resolve("integration-tests/faults/README.md");
     private static final Pattern NAMED_CLASS = Pattern.compile("`([a-z.]*[A-Z]\\w+)`( \\(in part\\))?");
 
-    private final SourceTags tags = new SourceTags();
-    private final TagExpression ci = tagsOfCi();
+    private static final int GUARDS = 2;
+    private static final int OTHERS_IN_CI = 3;
+    private static final int FULL_TIER = 4;
 
-    private enum InCi {
+    private final SourceTags tags = new SourceTags();
+    private final TagExpression integrationTestsOfCi = tagsOfCi();
+
+    private enum Share {
         WHOLLY,
         IN_PART,
         NOT
@@ -32,31 +36,48 @@ class GuaranteeTablesTest {
     @Test
     void eachTestIsInTheColumnOfItsTier() {
         SoftAssertions softly = new SoftAssertions();
-        for (String[] row : rows()) {
-            for (int column = 2; column <= 3; column++) {
-                for (MatchResult named :
-                        NAMED_CLASS.matcher(row[column]).results().toList()) {
-                    InCi stated = column == 3 ? InCi.NOT : named.group(2) == null ? InCi.WHOLLY : InCi.IN_PART;
-                    softly.assertThat(tags.named(named.group(1)).map(this::inCi))
-                            .as("Whether CI runs %s (an ambiguous name needs its package)", named.group(1))
-                            .containsExactly(stated);
-                }
+        for (int column : List.of(GUARDS, OTHERS_IN_CI, FULL_TIER)) {
+            for (MatchResult named : namedIn(column)) {
+                Share stated = named.group(2) == null ? Share.WHOLLY : Share.IN_PART;
+                softly.assertThat(tags.named(named.group(1)).map(source -> shareOfCi(source, column == GUARDS)))
+                        .as("%s in column %d (an ambiguous name needs its package)", named.group(1), column)
+                        .containsExactly(column == FULL_TIER ? Share.NOT : stated);
             }
         }
         softly.assertAll();
     }
 
-    private InCi inCi(Path source) {
-        if (source.toString().endsWith("Test.java")) {
-            return InCi.WHOLLY;
-        }
-        assertThat(source.toString()).as("A class that runs by itself").endsWith("IT.java");
+    @Test
+    void theTablesNameEveryClassWhoseGuardsRun() {
+        List<Path> listed = namedIn(GUARDS).stream()
+                .flatMap(named -> tags.named(named.group(1)))
+                .toList();
+
+        assertThat(Build.sources())
+                .filteredOn(source -> source.toString().matches(".*(IT|Test)\\.java") && !tags.isAbstract(source))
+                .filteredOn(source -> tags.ofEachTest(source).stream().anyMatch(test -> runs(source, test, true)))
+                .isNotEmpty()
+                .filteredOn(source -> !listed.contains(source))
+                .isEmpty();
+    }
+
+    private Share shareOfCi(Path source, boolean onlyGuards) {
+        assertThat(source.toString()).as("A class that runs by itself").matches(".*(IT|Test)\\.java");
         List<Set<TestTag>> tests = tags.ofEachTest(source);
         assertThat(tests).as("The tests of %s", source).isNotEmpty();
-        if (tests.stream().noneMatch(ci::evaluate)) {
-            return InCi.NOT;
+        long running =
+                tests.stream().filter(test -> runs(source, test, onlyGuards)).count();
+        if (running == 0) {
+            return Share.NOT;
         }
-        return tests.stream().allMatch(ci::evaluate) ? InCi.WHOLLY : InCi.IN_PART;
+        return running == tests.size() ? Share.WHOLLY : Share.IN_PART;
+    }
+
+    private boolean runs(Path source, Set<TestTag> test, boolean onlyGuards) {
+        boolean inCi = source.toString().endsWith("IT.java")
+                ? integrationTestsOfCi.evaluate(test)
+                : !test.contains(TestTag.create("full"));
+        return inCi && (!onlyGuards || test.contains(TestTag.create("guard")));
     }
 
     /** Matches what the parent pom selects in the default tier or the smoke tier, on any server. */
@@ -73,15 +94,16 @@ class GuaranteeTablesTest {
                 .tagExpressionOrThrow(IllegalStateException::new);
     }
 
-    private static List<String[]> rows() {
+    private static List<MatchResult> namedIn(int column) {
         List<String> tables =
-                Build.matches("(?m)^\\|.*\\| in CI \\| only in the full tier \\|\\n((?:\\|.*\\n)+)", PAGE);
+                Build.matches("(?m)^\\|.*\\| other tests in CI \\| only in the full tier \\|\\n((?:\\|.*\\n)+)", PAGE);
         assertThat(tables)
                 .as("The tables of promises, brokers and integrations")
                 .hasSize(3);
         return tables.stream()
                 .flatMap(String::lines)
-                .map(row -> row.split("\\|", -1))
+                .flatMap(
+                        row -> NAMED_CLASS.matcher(row.split("\\|", -1)[column]).results())
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -29,7 +31,7 @@ import org.junit.platform.engine.TestTag;
 /** Reads the tags of tests from their sources, since another module's classes may not be built yet. */
 @NullMarked
 final class SourceTags {
-    private static final Pattern TAG = Pattern.compile("@Tag\\((?:value = )?\"(.*)\"\\)");
+    private static final Pattern TAG = Pattern.compile("@(?:Arch)?Tag\\((?:value = )?\"(.*)\"\\)");
 
     private final List<Path> sources = Build.sources();
     private final Map<Path, Type> parsed = new HashMap<>();
@@ -48,6 +50,14 @@ final class SourceTags {
         return sources.stream().filter(source -> source.endsWith(end));
     }
 
+    boolean isAbstract(Path source) {
+        return parsed.computeIfAbsent(source, SourceTags::parse)
+                .tree()
+                .getModifiers()
+                .getFlags()
+                .contains(Modifier.ABSTRACT);
+    }
+
     /** The tags that JUnit gives each test of a class, including the inherited and the nested tests. */
     List<Set<TestTag>> ofEachTest(Path source) {
         return ofEachTest(parsed.computeIfAbsent(source, SourceTags::parse), Set.of());
@@ -64,6 +74,8 @@ final class SourceTags {
             for (Tree member : each.tree().getMembers()) {
                 if (member instanceof MethodTree method && has(method.getModifiers(), "\\w*Test|TestFactory")) {
                     tests.add(with(tags, method.getModifiers()));
+                } else if (member instanceof VariableTree rule && has(rule.getModifiers(), "ArchTest")) {
+                    tests.add(with(tags, rule.getModifiers()));
                 } else if (member instanceof ClassTree nested && has(nested.getModifiers(), "Nested")) {
                     tests.addAll(ofEachTest(new Type(each.file(), nested), tags));
                 }

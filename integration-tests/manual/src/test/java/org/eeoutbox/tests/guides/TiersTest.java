@@ -60,7 +60,7 @@ class TiersTest {
     void everyTagIsDocumented() {
         List<String> documented = Build.matches("`([a-z-]+)`", Guide.CHECKOUT.resolve("contributing/testing.md"));
         assertThat(Build.sources().stream()
-                        .flatMap(source -> Build.matches("@Tag\\(\"(.*)\"\\)", source).stream())
+                        .flatMap(source -> Build.matches("@(?:Arch)?Tag\\(\"(.*)\"\\)", source).stream())
                         .distinct())
                 .contains("smoke")
                 .isSubsetOf(documented);

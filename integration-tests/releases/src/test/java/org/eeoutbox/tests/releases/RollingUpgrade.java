@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
@@ -61,6 +62,7 @@ abstract class RollingUpgrade {
 
     @Nested
     @Order(1)
+    @Tag("full")
     class OnTheReleasesSchema extends Scenarios {
         OnTheReleasesSchema() {
             super("validate");

@@ -33,12 +33,14 @@ import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.EventOrigin;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.reactivestreams.Subscription;
 
+@Tag("guard")
 class ChannelSubscriberTest {
 
     private final List<String> steps = new CopyOnWriteArrayList<>();

@@ -22,13 +22,11 @@ import org.eeoutbox.jpa.jdbc.Sql.Work;
 import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Creates partitions at chosen times of the database's clock. The relay's role owns the history, but not its default partition. */
-@Tag("smoke")
 class PostgreSqlPartitionsIT {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -15,12 +15,10 @@ import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.junit.Shop.OrderPlaced;
 import org.jboss.weld.environment.se.WeldContainer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("smoke")
 class DeploymentIT {
     private static final Deployment SHOP = Deployment.of(DeploymentIT.class).change(List.of(Shop.class), List.of());
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = {ObservedShop.class, FireAtomicityTest.Extremes.class},
         config = "outbox.defaults=5")
+@Tag("guard")
 class FireAtomicityTest {
 
     private static final List<String> OBSERVERS = List.of("min", "zero", "early", "plain", "late", "max");

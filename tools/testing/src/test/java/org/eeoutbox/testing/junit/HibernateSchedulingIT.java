@@ -1,5 +1,7 @@
 package org.eeoutbox.testing.junit;
 
+import org.junit.jupiter.api.Tag;
+
 @OutboxTest(
         beans = SchedulingTest.Library.class,
         config = {
@@ -8,4 +10,5 @@ package org.eeoutbox.testing.junit;
             "outbox.inbox.desk.order=reject",
             "mp.messaging.outgoing.fees.connector=smallrye-kafka"
         })
+@Tag("full")
 class HibernateSchedulingIT extends SchedulingTest {}

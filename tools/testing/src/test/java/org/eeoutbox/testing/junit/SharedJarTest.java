@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that shares its event classes with others needs settings only for those that it uses. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 public class SharedJarTest {
     private static final String KAFKA = "outbox-kafka";
     private static final String ORDERS_IN = "mp.messaging.incoming.orders.connector";

@@ -20,9 +20,11 @@ import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.testing.junit.Shop.FeeCharged;
 import org.eeoutbox.testing.junit.Shop.InvoiceWritten;
 import org.eeoutbox.testing.junit.Shop.OrderPlaced;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(beans = Shop.class)
+@Tag("smoke")
 class TestOutboxTest {
     @Inject
     TestOutbox outbox;

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests of SmallRye's Kafka connector, over {@code outbox-kafka}. */
-@Tag("smoke")
 class OutboxKafkaChannelIT extends KafkaChannelIT {
 
     @Override
@@ -35,6 +34,7 @@ class OutboxKafkaChannelIT extends KafkaChannelIT {
     /** This connector reads no maps, so it rejects a reference to one. */
     @Test
     @Override
+    @Tag("guard")
     void aConfigurationMapThatBreaksOrderFailsTheDeployment() {
         more.put("kafka-configuration", "default-kafka-broker");
         assertThatThrownBy(() -> start("mapped", RoundRobin.class))
@@ -57,6 +57,7 @@ class OutboxKafkaChannelIT extends KafkaChannelIT {
         "partitioner.class, java.lang.Object, false",
         "interceptor.classes, java.lang.Object, false"
     })
+    @Tag("guard")
     void pipelinesOnlyIfTheKeyDecidesThePartition(String property, String value, boolean expected) {
         more.put(property, value);
         start("idle");

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Debezium, as docs/topics/debezium.md configures it, publishes the events, and the outbox removes what it has read. */
 @Tag("smoke")
+@Tag("guard")
 class DebeziumIT {
 
     private static final int WRITERS = 4;

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = Incident.class,
         config = {"outbox.consumer.orders.on-failure=park", "outbox.consumer.payments.on-failure=park"})
-@Tag("smoke")
+@Tag("full")
 class AggregateViewTest {
 
     private static final Intent WHY = Intent.because("OPS-17");

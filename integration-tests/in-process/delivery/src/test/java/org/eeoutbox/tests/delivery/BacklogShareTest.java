@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = SickConsumers.class,
         config = {SickConsumers.CHANNELS, "outbox.relay.backlog-share=25%"})
-@Tag("smoke")
+@Tag("full")
 class BacklogShareTest extends SickConsumerCase {
 
     @Test

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.payments.slow-after=1h"
         })
 @Tag("smoke")
+@Tag("guard")
 class BatchCommitsTest {
 
     record Notice() {}

@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.bookings.on-failure=quarantine"
         })
 @Tag("smoke")
+@Tag("guard")
 class BatchEdgesTest {
 
     @Inject

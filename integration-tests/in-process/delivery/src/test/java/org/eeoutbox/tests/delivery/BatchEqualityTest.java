@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.crowded.spare-threads=0"
         })
 @Tag("smoke")
+@Tag("guard")
 class BatchEqualityTest {
 
     private static final List<String> FOUR = List.of("a1", "b1", "c1", "d1");

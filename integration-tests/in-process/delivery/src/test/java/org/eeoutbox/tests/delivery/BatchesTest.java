@@ -69,6 +69,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.bookings.on-failure=quarantine"
         })
 @Tag("smoke")
+@Tag("guard")
 public class BatchesTest {
 
     /** The {@code slow-after} of the channel {@code slow}, and the {@code timeout} of {@code timed}. */

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
         beans = CallEndingsTest.App.class,
         config = {"outbox.channels=calls", "outbox.attempts.max=5"})
 @Tag("smoke")
+@Tag("guard")
 public class CallEndingsTest {
 
     enum Ending {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.lenient.aborted-transaction=accept"
         })
 @Tag("smoke")
+@Tag("guard")
 public class CaughtErrorsTest {
 
     private static final CyclicBarrier BOTH_LOCKED = new CyclicBarrier(2);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.concurrency=2"
         })
 @Tag("smoke")
+@Tag("guard")
 public class DirectDeliveryTest {
 
     static volatile Consumer<String> billing;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 @OutboxTest(
         beans = SickConsumers.class,
         config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.consumer.slow-after=5min"})
+@Tag("guard")
 class DivertedOrderTest extends SickConsumerCase {
 
     /** Both events are in one claim, which has found the aggregate without parked events. */

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "outbox.consumer.records.type-header=type",
             "outbox.consumer.records.on-failure=park"
         })
-@Tag("smoke")
+@Tag("full")
 public class EnvelopeOrDataTest {
 
     public static class App {

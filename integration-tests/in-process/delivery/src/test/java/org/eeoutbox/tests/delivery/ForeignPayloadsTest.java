@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.off.connector=smallrye-kafka",
             "outbox.consumer.off.connect-json=false"
         })
-@Tag("smoke")
+@Tag("full")
 public class ForeignPayloadsTest {
 
     public static class App {

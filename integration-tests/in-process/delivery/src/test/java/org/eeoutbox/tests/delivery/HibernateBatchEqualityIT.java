@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.delivery;
 
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 
 @OutboxTest(
         beans = {Ledger.Books.class, Ledger.Request.class, Purchases.class},
@@ -24,4 +25,5 @@ import org.eeoutbox.testing.junit.OutboxTest;
             "outbox.consumer.crowded.slow-after=3s",
             "outbox.consumer.crowded.spare-threads=0"
         })
+@Tag("full")
 class HibernateBatchEqualityIT extends BatchEqualityTest {}

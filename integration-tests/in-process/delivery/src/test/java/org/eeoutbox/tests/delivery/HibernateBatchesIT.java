@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.delivery;
 
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.junit.jupiter.api.Tag;
 
 @OutboxTest(
         beans = Ledger.class,
@@ -33,4 +34,5 @@ import org.eeoutbox.testing.junit.OutboxTest;
             "outbox.consumer.orders.slow-after=1h",
             "outbox.consumer.bookings.on-failure=quarantine"
         })
+@Tag("guard")
 class HibernateBatchesIT extends BatchesTest {}

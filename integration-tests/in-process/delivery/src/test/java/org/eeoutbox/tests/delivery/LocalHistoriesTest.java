@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.inbox.ledger.order=reject"
         })
 @Tag("smoke")
+@Tag("guard")
 public class LocalHistoriesTest {
 
     static final List<String> CALLS = new CopyOnWriteArrayList<>();

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.lossy.on-failure=skip"
         })
 @Tag("smoke")
+@Tag("guard")
 public class ParkingHistoriesTest {
 
     static final Set<String> FAILING = ConcurrentHashMap.newKeySet();

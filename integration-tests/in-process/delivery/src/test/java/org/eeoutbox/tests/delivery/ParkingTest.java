@@ -35,6 +35,7 @@ import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code on-failure=quarantine}, with the real relay and delivery engine. */
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.concurrency=4",
             "outbox.consumer.orders.on-failure=quarantine"
         })
+@Tag("guard")
 public class ParkingTest {
 
     static final AtomicInteger POISON_CALLS = new AtomicInteger();

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
         beans = ReleasedCatchUpTest.App.class,
         config = {"outbox.shards=8", "outbox.defaults=4"})
 @Tag("smoke")
+@Tag("guard")
 public class ReleasedCatchUpTest {
 
     public static class App {

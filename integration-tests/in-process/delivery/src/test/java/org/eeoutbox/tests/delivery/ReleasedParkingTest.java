@@ -41,6 +41,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -59,6 +60,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.partner.on-failure=quarantine",
             "outbox.consumer.orders.on-failure=quarantine"
         })
+@Tag("guard")
 public class ReleasedParkingTest {
 
     private static final String TEXT = "é 漢 🎉";

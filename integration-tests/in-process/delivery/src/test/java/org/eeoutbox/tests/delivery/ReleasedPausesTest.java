@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
         beans = ReleasedPausesTest.App.class,
         config = {"outbox.shards=8", "outbox.consumer.shipments.on-failure=park"})
 @Tag("smoke")
+@Tag("guard")
 public class ReleasedPausesTest {
 
     private static final Intent WHY = Intent.because("upgrade");

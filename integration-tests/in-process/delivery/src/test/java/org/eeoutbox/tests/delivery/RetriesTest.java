@@ -29,6 +29,7 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.delivery.Retried.Placed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retry policies without parking: the relay retries a local event, and a broker's message is retried in place. */
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments@Mailer.attempts.max=5",
             "outbox.consumer.payments@Mailer.permanent-failures=java.io.IOException"
         })
+@Tag("guard")
 class RetriesTest {
 
     private static final Duration HOUR = Duration.ofHours(1);

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What protects the others from a sick consumer must not stop or change that consumer's own sound events. A minute here stands for a
  * second of the defaults, so that only the test makes a call slow.
  */
-@Tag("smoke")
 @OutboxTest(
         beans = SickConsumers.class,
         config = {
@@ -40,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "outbox.consumer.refunds.concurrency=1",
             "outbox.consumer.refunds.attempts.max=1"
         })
+@Tag("full")
 class SoundEventsTest extends SickConsumerCase {
 
     private static final Duration SLOW_AFTER = Duration.ofMinutes(5);

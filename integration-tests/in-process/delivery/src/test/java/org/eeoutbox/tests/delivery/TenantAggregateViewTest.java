@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.parking.on-failure=park",
             "outbox.consumer.orders.on-failure=park"
         })
-@Tag("smoke")
+@Tag("full")
 class TenantAggregateViewTest {
 
     @Inject

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.on-failure=quarantine"
         })
 @Tag("smoke")
+@Tag("guard")
 class TenantDatabasesTest {
 
     private static final String EFFECTS = "SELECT name FROM effect ORDER BY id";

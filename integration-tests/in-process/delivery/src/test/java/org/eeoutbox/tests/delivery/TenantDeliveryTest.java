@@ -56,6 +56,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.slow-after=1h"
         })
 @Tag("smoke")
+@Tag("guard")
 class TenantDeliveryTest {
 
     @Inject

@@ -78,6 +78,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.orders.slow-after=100ms"
         })
 @Tag("smoke")
+@Tag("guard")
 class TenantStatesTest {
 
     private static final Set<String> RETIRED = ConcurrentHashMap.newKeySet();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Local events that another application or version has stored in the same tables. */
 @OutboxTest(beans = UnknownEventsTest.App.class, config = "outbox.consumer.skipping.unknown-types=skip")
 @Tag("smoke")
+@Tag("guard")
 public class UnknownEventsTest {
 
     public static class App {

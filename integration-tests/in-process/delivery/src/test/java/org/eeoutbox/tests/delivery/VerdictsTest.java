@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.pair.timeout=1h",
             "outbox.consumer.pair.attempts.max=1"
         })
-@Tag("smoke")
+@Tag("full")
 class VerdictsTest {
 
     /** Each call's attempt, with an exclamation mark if it is the last. */

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.parking.on-failure=quarantine"
         })
 @Tag("smoke")
+@Tag("guard")
 class WrongStoreIT {
 
     private static final String EFFECTS = "SELECT name FROM effect ORDER BY name";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(beans = {Shop.class, EjbCallsTest.Ledger.class, EjbCallsTest.Manual.class})
-@Tag("smoke")
+@Tag("full")
 class EjbCallsTest {
     private final Exception bug = new IllegalStateException("Bug");
 

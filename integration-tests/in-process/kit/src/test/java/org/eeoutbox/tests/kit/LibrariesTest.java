@@ -32,10 +32,12 @@ import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.kit.library.Repository;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = {Shop.class, LibrariesTest.Statistics.class, LibrariesTest.Customers.class, LibrariesTest.Review.class})
+@Tag("full")
 class LibrariesTest {
     @Inject
     TestOutbox outbox;

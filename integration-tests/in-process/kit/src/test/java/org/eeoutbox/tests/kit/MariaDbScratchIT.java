@@ -2,9 +2,7 @@ package org.eeoutbox.tests.kit;
 
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.MariaDb;
-import org.junit.jupiter.api.Tag;
 
-@Tag("smoke")
 class MariaDbScratchIT extends ScratchLoginContract {
     @Override
     DatabaseServer startServer() {

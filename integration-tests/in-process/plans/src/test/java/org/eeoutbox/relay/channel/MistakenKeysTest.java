@@ -6,12 +6,14 @@ import static org.eeoutbox.relay.channel.MessagingKeysTest.WAR;
 
 import java.util.List;
 import org.eeoutbox.OutboxConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that set 4 or 5 refuses, and that the older sets deploy with one warning. The notation is that of {@link MessagingKeysTest}. */
+@Tag("guard")
 class MistakenKeysTest {
 
     private static final String KAFKA = "out.orders.connector=outbox-kafka in.orders-loopback.group.id=shop ";

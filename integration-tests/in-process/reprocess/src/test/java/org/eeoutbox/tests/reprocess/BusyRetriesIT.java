@@ -24,7 +24,6 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.Intent;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retries on a broker's channel whose consumer always has new events. An event with a negative quantity fails at once. */
@@ -86,7 +85,6 @@ class BusyRetriesIT extends Releases {
     }
 
     @Test
-    @Tag("smoke")
     void anOperatorsRetryDoesNotWaitForTheCircuitBreaker() throws SQLException {
         parkPoison();
         assertThat(logged("OUTBOX-375")).isNotEmpty();

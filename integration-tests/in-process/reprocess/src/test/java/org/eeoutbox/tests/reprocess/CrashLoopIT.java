@@ -23,7 +23,6 @@ import org.eeoutbox.simulation.host.Database;
 import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.simulation.host.ProductionDatabase;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +49,6 @@ class CrashLoopIT {
     }
 
     @Test
-    @Tag("smoke")
     void aLocalEventOnTheDefaults() throws Exception {
         crashUntilQuarantined(Postgres.builder().fsync(false).start(), "retry", 1, "orders");
     }

@@ -12,14 +12,12 @@ import java.util.List;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with {@code outbox.defaults=3}, whose clock jumps over the delays between attempts. */
-@Tag("smoke")
 class DayOfAttemptsIT extends Releases {
 
     private static final String DUE = "SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting"

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 @Tag("smoke")
+@Tag("guard")
 class MySqlBatchEndingsIT extends BatchEndingsContract {
 
     @Override

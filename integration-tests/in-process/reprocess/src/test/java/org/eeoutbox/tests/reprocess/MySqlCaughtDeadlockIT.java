@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /** After a caught deadlock, InnoDB commits only the later statements. Without an inbox, a savepoint has to reveal that. */
 @NullMarked
 @Tag("smoke")
+@Tag("guard")
 class MySqlCaughtDeadlockIT {
 
     private static final List<SQLException> CAUGHT = new CopyOnWriteArrayList<>();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A broker's message that stays in memory during a pause, as it does on Kafka. */
 @Tag("smoke")
+@Tag("guard")
 class PausedAfterFailureIT extends Deployed {
 
     @Override

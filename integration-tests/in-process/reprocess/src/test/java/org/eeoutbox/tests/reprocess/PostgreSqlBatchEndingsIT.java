@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @NullMarked
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlBatchEndingsIT extends BatchEndingsContract {
 
     /** A call that ignores interrupts until it is released. */

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 @NullMarked
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlCatchUpIT extends CatchUpContract {
     @Override
     DatabaseServer startServer() {

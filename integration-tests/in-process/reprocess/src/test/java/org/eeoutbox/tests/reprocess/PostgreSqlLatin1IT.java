@@ -23,13 +23,11 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.tests.reprocess.Shop.Placed;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failures, parked events and operations whose texts have characters that the database's encoding lacks. */
-@Tag("smoke")
 class PostgreSqlLatin1IT extends Deployed {
 
     private static final String TEXT = "Gebühr: 500 € 💶";

@@ -3,9 +3,7 @@ package org.eeoutbox.tests.reprocess;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 
-@Tag("smoke")
 class PostgreSqlRelaySessionIT extends RelaySessionContract {
 
     @AutoClose

@@ -3,10 +3,8 @@ package org.eeoutbox.tests.reprocess;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 
 @NullMarked
-@Tag("smoke")
 class PostgreSqlReleaseIT extends ReleaseContract {
     @Override
     DatabaseServer startServer() {

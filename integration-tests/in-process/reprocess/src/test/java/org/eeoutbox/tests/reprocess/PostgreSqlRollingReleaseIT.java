@@ -5,6 +5,7 @@ import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.Tag;
 
 @Tag("smoke")
+@Tag("guard")
 class PostgreSqlRollingReleaseIT extends RollingReleaseContract {
 
     @Override

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An application reads its own topic, which has events of types or classes that only another of its releases knows. */
 @NullMarked
 @Tag("smoke")
+@Tag("guard")
 class RolledBackTypesIT extends Releases {
 
     private static final String GROUP = "mp.messaging.incoming.orders-loopback.group.id";

@@ -27,7 +27,6 @@ import org.eeoutbox.tests.ordinary.ledger.Ledger;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,7 +63,6 @@ class LifecycleIT {
     }
 
     @Test
-    @Tag("smoke")
     void onPayara() throws IOException {
         try (AppServer server = PayaraMicro.builder()
                 .quickStart()

@@ -5,11 +5,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** The directions between the modules. A rule whose packages hold no class fails. */
 @AnalyzeClasses(packages = "org.eeoutbox", importOptions = DoNotIncludeTests.class)
+@ArchTag("smoke")
 class ModulesTest {
 
     private static final String[] API = {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the tests in src/test/failures on the example, whose results must show a failing consumer. */
@@ -30,7 +29,6 @@ class QuarkusFailuresIT {
     }
 
     @Test
-    @Tag("smoke")
     void aConsumersFailureFailsItsOwnTest() throws IOException {
         assertFailuresAreReported(project());
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("smoke")
+@Tag("guard")
 class LocalDeliveryKillIT {
     @Test
     void everyEffectHappensOnceAndInOrderAcrossSigkill(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("smoke")
 class QuickstartIT {
     @Test
     void deliversInProcessOnPayaraMicro(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
@@ -15,6 +14,7 @@ class QuickstartIT {
     }
 
     @Test
+    @Tag("smoke")
     void theWarGainsNoLibraryUnnoticed() throws IOException {
         GettingStarted.assertLibrariesOfLocalStarter(GettingStarted.LOCAL_WAR);
     }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 @NullMarked
 @SuppressWarnings("NullAway.Init") // The container injects the fields.
-@Tag("smoke-payara")
 @Tag("smoke-wildfly")
 class BorrowedConnectionIT {
 

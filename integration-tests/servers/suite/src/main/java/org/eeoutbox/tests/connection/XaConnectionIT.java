@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 /** With XA, where the pool and the database refuse most of the actions. */
 @ArquillianTest
 @Tag("smoke-wildfly")
+@Tag("guard")
 class XaConnectionIT extends ConnectionContract {
 
     @Deployment

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 @NullMarked
 @ArquillianTest
 @Tag("smoke-wildfly")
+@Tag("guard")
 class ConsumerIT extends ConsumerContract {
 
     @Deployment

@@ -4,12 +4,10 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 
 /** Typed consumers of a program without {@code outbox.defaults}: nothing is parked, and Kafka groups have derived names. */
 @NullMarked
 @ArquillianTest
-@Tag("smoke-payara")
 class FirstDefaultsIT extends ConsumerContract {
 
     @Deployment

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @ArquillianTest
 @Tag("smoke-payara")
+@Tag("guard")
 public class SlowFallbackIT {
 
     private static final Semaphore SERVICE = new Semaphore(0);

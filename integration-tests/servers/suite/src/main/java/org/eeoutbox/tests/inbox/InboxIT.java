@@ -32,6 +32,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /** From the broker to an effect that happens once, in the same server and database as an outbox. */
 @ArquillianTest
 @Tag("smoke-payara")
+@Tag("guard")
 class InboxIT
         implements InboxEffectContract,
                 InboxAckContract,

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 @ArquillianTest
 @Tag("smoke-payara")
 @Tag("smoke-wildfly")
+@Tag("guard")
 class CaptureIT extends CaptureContract {
 
     @Deployment

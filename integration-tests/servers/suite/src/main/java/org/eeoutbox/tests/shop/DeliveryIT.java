@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 @ArquillianTest
 @Tag("default-payara")
 @Tag("smoke-wildfly")
+@Tag("guard")
 class DeliveryIT {
 
     @Inject

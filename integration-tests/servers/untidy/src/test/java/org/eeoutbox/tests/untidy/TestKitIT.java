@@ -8,12 +8,10 @@ import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.eeoutbox.tests.untidy.events.OrderPlaced;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs after packaging, so that the shared classes come from their jar. */
 @OutboxTest(exclude = Migration.class, config = OwnDatabaseIT.ECLIPSELINK)
-@Tag("smoke")
 class TestKitIT {
     @Inject
     OrderResource orders;
