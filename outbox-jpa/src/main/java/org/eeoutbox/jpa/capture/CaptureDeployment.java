@@ -16,14 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Problems;
@@ -65,7 +63,6 @@ public class CaptureDeployment {
     private final RefusedEvents refusedEvents = new RefusedEvents();
     private final ObservedTypes observed = new ObservedTypes();
     private @Nullable DefaultSet defaults;
-    private @Nullable List<Class<?>> mappedClasses;
     private DeploymentReport report;
     private UnmarkedEvents unmarked;
     private EventTypes eventTypes;
@@ -97,27 +94,6 @@ public class CaptureDeployment {
      */
     public void addObserver(String rawType, boolean insideFire) {
         observed.add(rawType, insideFire);
-    }
-
-    /** Whether an object of a type could be an outbox event, as far as the added types and the configuration show. */
-    public boolean mayBeEvent(Class<?> type) {
-        return EventClasses.hierarchy(type).stream().anyMatch(each -> each.isAnnotationPresent(Outboxed.class))
-                || Stream.concat(eventClasses.stream(), mappedClasses().stream())
-                        .anyMatch(each -> type.isAssignableFrom(each) || each.isAssignableFrom(type));
-    }
-
-    private List<Class<?>> mappedClasses() {
-        if (mappedClasses == null) {
-            ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
-            try {
-                mappedClasses = MappedEvent.all(ConfigProvider.getConfig(loader)).stream()
-                        .<Class<?>>map(mapped -> EventType.load(mapped, loader))
-                        .toList();
-            } catch (OutboxConfigurationException reportedByTheCheck) {
-                mappedClasses = List.of();
-            }
-        }
-        return mappedClasses;
     }
 
     /** Whether the host calls {@link #fired} after the application's observers, rather than at the default priority. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the application's observers of outbox events run between capture's first and last observer, and reports what they throw,
+ * Makes the application's observers run between capture's first and last observer, and reports what they throw,
  * which CDI shows only to the caller of {@code fire}. Thread-safe.
  *
  * <p>Capture cannot simply take the extreme priorities. It observes every event, and Weld compares priorities by subtraction, so the

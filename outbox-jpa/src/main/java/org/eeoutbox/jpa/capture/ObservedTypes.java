@@ -26,6 +26,15 @@ public final class ObservedTypes {
                 && qualifiers.noneMatch(name -> name.startsWith("jakarta.enterprise.context."));
     }
 
+    /**
+     * Whether an observer of a type has to run between capture's first and last one. Nearly all do: an event's class may be in
+     * a jar that the container does not scan, and may implement any interface. Moving all priorities alike also keeps their order.
+     * The container's own events are exempt, since the outbox's start relies on their observers' priorities.
+     */
+    public static boolean isEnclosed(String rawType) {
+        return !rawType.startsWith("jakarta.enterprise.") && !rawType.startsWith("io.quarkus.");
+    }
+
     void add(String rawType, boolean runsInsideFire) {
         inAnyPhase.add(rawType);
         if (runsInsideFire) {

@@ -64,7 +64,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         Class<?> type = rawType(observer.getObservedType());
         boolean insideFire = !observer.isAsync() && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS;
         addObserver(type.getName(), insideFire);
-        // An extension's observers are announced before the event classes and the configuration are known.
+        // An extension's observers are announced before the configuration is known.
         if (insideFire && !Extension.class.isAssignableFrom(bean) && enclosesObserversOf(type)) {
             found.setObserverMethod(enclosed.enclose(observer, this::observerFailed));
         }
@@ -72,7 +72,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
 
     private boolean enclosesObserversOf(Class<?> type) {
         try {
-            return mayBeEvent(type) && capturesLast();
+            return ObservedTypes.isEnclosed(type.getName()) && capturesLast();
         } catch (OutboxConfigurationException reportedByTheCheck) {
             return false;
         }

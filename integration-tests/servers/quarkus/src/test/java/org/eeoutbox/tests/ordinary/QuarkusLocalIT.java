@@ -135,6 +135,7 @@ class QuarkusLocalIT extends ShopFailures {
         "plain, Declined by plain",
         "private, Declined by private",
         "last, Declined by last",
+        "audit, Declined by the audit",
         "refused, is null"
     })
     void aCaughtExceptionOfFireFailsTheCommit(String id, String cause) {

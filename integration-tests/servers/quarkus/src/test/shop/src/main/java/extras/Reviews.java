@@ -20,6 +20,16 @@ public class Reviews extends Parcels.Recorder {
     @Outboxed(aggregate = "parcel", type = "submitted", channel = "parcels")
     public record Submitted(@AggregateId String id, List<String> notes) {}
 
+    public interface Audited {}
+
+    @Outboxed(aggregate = "parcel", type = "settled", channel = "parcels")
+    public interface Settlement {
+        @AggregateId
+        String id();
+    }
+
+    public record CardSettlement(String id) implements Settlement, Audited {}
+
     @Inject
     Event<Object> events;
 
@@ -27,10 +37,19 @@ public class Reviews extends Parcels.Recorder {
     void submit(String id) {
         record("author", id, 0);
         try {
-            events.fire(id.equals("refused") ? new Parcels.Sent(null, 1) : new Submitted(id, new ArrayList<>()));
+            events.fire(
+                    switch (id) {
+                        case "refused" -> new Parcels.Sent(null, 1);
+                        case "audit" -> new CardSettlement(id);
+                        default -> new Submitted(id, new ArrayList<>());
+                    });
         } catch (RuntimeException e) {
             record("caught", id, 0);
         }
+    }
+
+    void audit(@Observes @Priority(Integer.MIN_VALUE) Audited event) {
+        throw new IllegalStateException("Declined by the audit");
     }
 
     void first(@Observes @Priority(Integer.MIN_VALUE) Submitted event) {

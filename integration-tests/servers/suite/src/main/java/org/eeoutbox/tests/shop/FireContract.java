@@ -50,6 +50,11 @@ abstract class FireContract extends CapturedRows {
     }
 
     @Test
+    void soDoesThatOfAnEarlyObserverOfAnotherInterface() throws SQLException {
+        assertCommitFails(() -> shop.fireWithoutTransaction(new Reviews.CardSettlement("1")), "Declined by the audit");
+    }
+
+    @Test
     void aCaughtRefusalFailsTheCommit() throws SQLException {
         OutboxMessage astray =
                 OutboxMessage.about("order", "1").type("t").channel("nowhere").build();

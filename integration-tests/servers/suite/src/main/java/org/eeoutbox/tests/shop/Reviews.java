@@ -23,6 +23,16 @@ public class Reviews {
     @Outboxed(aggregate = "order", type = "order.submitted", channel = "orders")
     public record Submitted(@AggregateId String orderId, List<String> notes) {}
 
+    public interface Audited {}
+
+    @Outboxed(aggregate = "order", type = "order.settled", channel = "orders")
+    public interface Settlement {
+        @AggregateId
+        String orderId();
+    }
+
+    public record CardSettlement(String orderId) implements Settlement, Audited {}
+
     @Inject
     Event<Object> events;
 
@@ -39,6 +49,10 @@ public class Reviews {
         } catch (RuntimeException e) {
             order.setNote("unannounced");
         }
+    }
+
+    void audit(@Observes @Priority(-10) Audited event) {
+        throw new IllegalStateException("Declined by the audit");
     }
 
     void first(@Observes @Priority(-1) Submitted event) {

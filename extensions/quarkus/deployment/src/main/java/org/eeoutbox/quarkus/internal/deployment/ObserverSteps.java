@@ -19,13 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.capture.ObservedTypes;
-import org.eeoutbox.quarkus.internal.BuildFacts;
 import org.eeoutbox.quarkus.internal.OutboxRecorder;
-import org.eeoutbox.quarkus.internal.ReflectedType;
-import org.eeoutbox.quarkus.internal.deployment.DiscoverySteps.Discovered;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.MethodInfo;
@@ -33,7 +28,7 @@ import org.jboss.jandex.MethodParameterInfo;
 import org.jboss.jandex.Type;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes the application's observers of outbox events run between capture's first and last observer, and report what they throw. */
+/** Makes the application's observers run between capture's first and last observer, and report what they throw. */
 @NullMarked
 public class ObserverSteps {
 
@@ -56,12 +51,11 @@ public class ObserverSteps {
     }
 
     @BuildStep
-    ObserverTransformerBuildItem extremePriorities(Discovered found) {
-        Predicate<Type> events = eventTypes(found);
+    ObserverTransformerBuildItem extremePriorities() {
         return new ObserverTransformerBuildItem(new ObserverTransformer() {
             @Override
             public boolean appliesTo(Type observed, Set<AnnotationInstance> qualifiers) {
-                return events.test(observed);
+                return isEnclosed(observed);
             }
 
             @Override
@@ -81,10 +75,9 @@ public class ObserverSteps {
     }
 
     @BuildStep
-    List<BytecodeTransformerBuildItem> reportedFailures(Discovered found, SynthesisFinishedBuildItem container) {
-        Predicate<Type> events = eventTypes(found);
+    List<BytecodeTransformerBuildItem> reportedFailures(SynthesisFinishedBuildItem container) {
         return ofApplication(container).stream()
-                .filter(each -> !each.isSynthetic() && runsInsideFire(each) && events.test(each.getObservedType()))
+                .filter(each -> !each.isSynthetic() && runsInsideFire(each) && isEnclosed(each.getObservedType()))
                 .map(ObserverInfo::getEventParameter)
                 .distinct()
                 .map(event -> new BytecodeTransformerBuildItem(
@@ -117,16 +110,8 @@ public class ObserverSteps {
         return !observer.isAsync() && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS;
     }
 
-    private static Predicate<Type> eventTypes(Discovered found) {
-        CaptureDeployment capture = new CaptureDeployment();
-        found.classes.forEach(name -> capture.addType(new ReflectedType<>(BuildFacts.load(name), Set.of())));
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return type -> {
-            try {
-                return capture.mayBeEvent(Class.forName(type.name().toString(), false, loader));
-            } catch (ClassNotFoundException | LinkageError primitiveOrGenerated) {
-                return false;
-            }
-        };
+    private static boolean isEnclosed(Type observed) {
+        return observed.kind() != Type.Kind.PRIMITIVE
+                && ObservedTypes.isEnclosed(observed.name().toString());
     }
 }
