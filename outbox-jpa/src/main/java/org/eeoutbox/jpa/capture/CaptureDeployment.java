@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -63,6 +64,7 @@ public class CaptureDeployment {
     private final RefusedEvents refusedEvents = new RefusedEvents();
     private final ObservedTypes observed = new ObservedTypes();
     private @Nullable DefaultSet defaults;
+    private Config config;
     private DeploymentReport report;
     private UnmarkedEvents unmarked;
     private EventTypes eventTypes;
@@ -113,7 +115,7 @@ public class CaptureDeployment {
         this.report = report;
         Problems problems = report.problems();
         ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
-        Config config = ConfigProvider.getConfig(loader);
+        config = ConfigProvider.getConfig(loader);
         KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
         problems.attempt(
                 () -> Mistake.report(new UnsetVariables(config).inSettings().values(), config));
@@ -136,6 +138,7 @@ public class CaptureDeployment {
                 unmarked = new UnmarkedEvents(used, types, observed, config);
                 unmarked.checkAtStart();
             });
+            problems.attempt(() -> used.qualified.checkAtStart(types, config));
         }
         report.offer(ReadChecks.class, JsonbPayloadSerializer::reader);
         report.addPreview(() -> previewClasses(loader, config));
@@ -215,8 +218,8 @@ public class CaptureDeployment {
      *
      * @param ours whether this outbox is in charge of the code that has fired; asked only for such a class
      */
-    public void fired(Object event, boolean async, BooleanSupplier ours) {
-        type(event, ours).ifPresent(type -> {
+    public void fired(Object event, Supplier<Set<Annotation>> qualifiers, boolean async, BooleanSupplier ours) {
+        type(event, qualifiers, ours).ifPresent(type -> {
             if (async) {
                 capture(type).fireAsync(type);
             } else {
@@ -225,10 +228,12 @@ public class CaptureDeployment {
         });
     }
 
-    private Optional<EventType> type(Object event, BooleanSupplier ours) {
+    private Optional<EventType> type(Object event, Supplier<Set<Annotation>> qualifiers, BooleanSupplier ours) {
         try {
             unmarked.checkAtFire(event.getClass(), ours);
-            return eventTypes.of(event).filter(type -> ours.getAsBoolean());
+            Optional<EventType> found = eventTypes.of(event).filter(type -> ours.getAsBoolean());
+            found.ifPresent(type -> used.qualified.checkAtFire(event.getClass(), type, qualifiers, config));
+            return found;
         } catch (OutboxException e) {
             if (!ours.getAsBoolean()) {
                 return Optional.empty();

@@ -111,7 +111,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
      */
     private void observe(AfterBeanDiscovery discovery, boolean async, int priority) {
         discovery.addObserverMethod(
-                new EventObserver(async, priority, event -> fired(event.getEvent(), async, () -> isOurs(event))));
+                new EventObserver(async, priority, event -> fired(event.getEvent(), () -> event.getMetadata().getQualifiers(), async, () -> isOurs(event))));
     }
 
     /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class UsedClasses {
 
-    private record Parameter(Class<?> type, List<String> channels) {
+    record Parameter(Class<?> type, List<String> channels) {
 
         /** A supertype may be that of all services' events, so it counts only on the event's own channel. */
         boolean takes(EventType event) {
@@ -35,6 +35,7 @@ final class UsedClasses {
     record PayloadClass(Class<?> type, String channel, Class<?> consumer) {}
 
     final FiredClasses fired = new FiredClasses();
+    final QualifiedConsumers qualified = new QualifiedConsumers();
     final Set<PayloadClass> payloadClasses = ConcurrentHashMap.newKeySet();
 
     private final Set<Parameter> consumed = ConcurrentHashMap.newKeySet();
@@ -44,6 +45,7 @@ final class UsedClasses {
             return;
         }
         fired.add(type);
+        qualified.addInjections(type);
         for (AnnotatedMethod<?> annotated : type.getMethods()) {
             Method method = annotated.getJavaMember();
             if (!method.isBridge() && Stream.of(method.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)) {
@@ -67,6 +69,10 @@ final class UsedClasses {
             if (type instanceof Class<?> plain && !parameter.isAnnotationPresent(ConsumedEvent.class)) {
                 consumer.channels()
                         .forEach(channel -> payloadClasses.add(new PayloadClass(plain, channel, consumer.beanClass())));
+                qualified.addConsumer(
+                        consumer.beanClass().getName() + "." + consumer.method().getName(),
+                        new Parameter(plain, consumer.channels()),
+                        parameter.getAnnotations());
             }
         }
     }

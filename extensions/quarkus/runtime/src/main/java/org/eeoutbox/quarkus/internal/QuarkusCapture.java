@@ -5,6 +5,7 @@ import io.quarkus.arc.ArcContainer;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
+import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Singleton;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
@@ -44,15 +45,15 @@ public class QuarkusCapture {
         }
     }
 
-    void fired(@Observes Object event) {
+    void fired(@Observes Object event, EventMetadata metadata) {
         if (!capturesLast()) {
-            pass(event, false);
+            pass(event, metadata, false);
         }
     }
 
-    void last(@Observes @Priority(Integer.MAX_VALUE) Object event) {
+    void last(@Observes @Priority(Integer.MAX_VALUE) Object event, EventMetadata metadata) {
         if (capturesLast()) {
-            pass(event, false);
+            pass(event, metadata, false);
         }
     }
 
@@ -62,14 +63,14 @@ public class QuarkusCapture {
         return ready != null && ready.capturesLast();
     }
 
-    void firedAsync(@ObservesAsync Object event) {
-        pass(event, true);
+    void firedAsync(@ObservesAsync Object event, EventMetadata metadata) {
+        pass(event, metadata, true);
     }
 
-    private void pass(Object event, boolean async) {
+    private void pass(Object event, EventMetadata metadata, boolean async) {
         CaptureDeployment ready = capture;
         if (ready != null) {
-            ready.fired(event, async, () -> true);
+            ready.fired(event, metadata::getQualifiers, async, () -> true);
         } else if (EventClasses.hierarchy(event.getClass()).stream()
                 .anyMatch(type -> type.isAnnotationPresent(Outboxed.class))) {
             throw new OutboxConfigurationException(
