@@ -15,12 +15,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param signature the consumer
  * @param metadata its event
+ * @param payload the event as the method gets it; null for a tombstone
  * @param outcome records whether the call succeeds
  * @param request the id of the operator's {@link ReprocessRequest} that the call carries out, if it does
  */
 @NullMarked
 public record CurrentDelivery(
-        ConsumerSignature signature, EventMetadata metadata, CallOutcome outcome, Optional<UUID> request) {
+        ConsumerSignature signature,
+        EventMetadata metadata,
+        @Nullable Object payload,
+        CallOutcome outcome,
+        Optional<UUID> request) {
 
     private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
 
@@ -56,6 +61,19 @@ public record CurrentDelivery(
      */
     public static boolean exists() {
         return CURRENT.get() != null;
+    }
+
+    /**
+     * Finds the consumer that this thread is calling with an event.
+     *
+     * @param event compared by identity, or by value if it is a record
+     * @return empty if this thread delivers no event, or another one
+     */
+    @SuppressWarnings("ReferenceEquality") // Another class may compare only ids.
+    public static Optional<ConsumerSignature> consumerOf(Object event) {
+        return Optional.ofNullable(CURRENT.get())
+                .filter(call -> event == call.payload || (event instanceof Record && event.equals(call.payload)))
+                .map(CurrentDelivery::signature);
     }
 
     /**

@@ -171,8 +171,8 @@ record ConsumerBean(
             tenant.call(() -> application.requests().within(() -> {
                 Object payload = payload(application, choice, event);
                 CurrentDelivery delivery =
-                        new CurrentDelivery(consumer.signature(), event.metadata(), outcome, attempt.request());
-                invoke(application.beans(), application.support(), payload, delivery, attempt);
+                        new CurrentDelivery(consumer.signature(), event.metadata(), payload, outcome, attempt.request());
+                invoke(application.beans(), application.support(), delivery, attempt);
                 return true;
             }));
             return Optional.empty();
@@ -216,13 +216,9 @@ record ConsumerBean(
      * Calls the consumer method, and throws unless the call succeeds. Afterwards resets the thread's interrupt flag,
      * its class loader and, outside a batch, its transaction.
      */
-    private void invoke(
-            BeanManager beans,
-            ConsumerSupport support,
-            @Nullable Object payload,
-            CurrentDelivery delivery,
-            Attempt attempt)
+    private void invoke(BeanManager beans, ConsumerSupport support, CurrentDelivery delivery, Attempt attempt)
             throws Exception {
+        Object payload = delivery.payload();
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         CallOutcome outcome = delivery.outcome();
         boolean single = outcome.shared().isEmpty();

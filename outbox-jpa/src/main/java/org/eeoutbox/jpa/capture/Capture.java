@@ -25,6 +25,8 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.CommittedEvents;
@@ -95,6 +97,7 @@ public class Capture implements Outbox {
     private CaptureDeployment deployment;
 
     private final Set<String> overtakenTypes = ConcurrentHashMap.newKeySet();
+    private final Set<String> repeatingConsumers = ConcurrentHashMap.newKeySet();
     private DefaultSet defaults;
     private CommitGuard guard;
 
@@ -206,9 +209,25 @@ public class Capture implements Outbox {
             OutboxMessage message = payloads.message(type, event);
             type.idAccessor().checkAssigned(message.aggregateId(), event.getClass(), defaults.refusesZeroIds());
             add(message, call);
+            CurrentDelivery.consumerOf(event).ifPresent(consumer -> warnIfConsumedAgain(consumer, type));
         } catch (Throwable e) {
             refused(type.type(), e);
             throw e;
+        }
+    }
+
+    /** A consumer may pass its event on to another channel. On its own channel, the event comes back. */
+    private void warnIfConsumedAgain(ConsumerSignature consumer, EventType type) {
+        String method = consumer.beanClass().getName() + "." + consumer.method().getName();
+        if (consumer.channels().contains(type.channel()) && repeatingConsumers.add(method)) {
+            CaptureDeployment.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-109 The consumer {0} has fired the event {1} that it is handling. That stores a new event, so"
+                            + " all consumers of the channel {2} get it again, until this one stops firing it. To reach"
+                            + " an observer, fire a class that is not @Outboxed. This is logged once for each consumer.",
+                    method,
+                    type.type(),
+                    type.channel());
         }
     }
 
