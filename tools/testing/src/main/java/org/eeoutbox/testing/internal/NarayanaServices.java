@@ -52,7 +52,8 @@ final class NarayanaServices implements TransactionServices {
     public void registerSynchronization(Synchronization observer) {
         try {
             MANAGER.getTransaction().registerSynchronization(observer);
-        } catch (RollbackException | SystemException e) {
+        } catch (RollbackException | SystemException | IllegalStateException e) {
+            // If the cause shows that the transaction is ending, Weld notifies the observers at once, as on a server.
             throw new IllegalStateException(e);
         }
     }
