@@ -146,7 +146,8 @@ final class CommitGuard {
             if (failure != null && failsCommits) {
                 String message = "The transaction is rolled back, because " + failure.what()
                         + ". Data commits only with its events, even if you catch the exception."
-                        + " Fix the cause, or do what may fail in a transaction of its own.";
+                        + " To answer the caller with an error of your own, catch the exception outside the transaction."
+                        + " To go on, do what may fail in a transaction of its own.";
                 Throwable cause = failure.cause();
                 throw cause == null ? new OutboxCaptureException(message) : new OutboxCaptureException(message, cause);
             }

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.payload;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxPayloadException;
 
@@ -16,6 +17,9 @@ public final class SizeLimit {
 
     /** The two length prefixes of a Kafka header, at most. */
     private static final int HEADER_FRAMING = 5;
+
+    /** A long array of numbers without a fourth digit. */
+    private static final Pattern BYTES_AS_NUMBERS = Pattern.compile("\\[(?![-,0-9]{0,10000}[0-9]{4})[-,0-9]{10000}");
 
     private SizeLimit() {}
 
@@ -38,8 +42,15 @@ public final class SizeLimit {
             throw new OutboxPayloadException("The payload of an event of type " + message.type() + " has "
                     + message.payloadSize() + " bytes"
                     + (excess == 0 ? "" : ", and " + excess + " of the " + headers + " bytes of its headers count too")
-                    + "; the limit is " + maxBytes + " (outbox.payload.max-bytes). Send a reference to the data, or"
-                    + " raise the limit here and at the broker.");
+                    + "; the limit is " + maxBytes + " (outbox.payload.max-bytes). " + adviceFor(message));
         }
+    }
+
+    private static String adviceFor(OutboxMessage message) {
+        String text = new String(message.payload().orElseGet(() -> new byte[0]), StandardCharsets.ISO_8859_1);
+        return BYTES_AS_NUMBERS.matcher(text).find()
+                ? "JSON-B writes a byte[] as an array of numbers, which takes 3 to 4 bytes for each. Send a reference"
+                        + " to the data, or a String in Base64."
+                : "Send a reference to the data, or raise the limit here and at the broker.";
     }
 }

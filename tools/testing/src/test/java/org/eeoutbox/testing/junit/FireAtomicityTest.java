@@ -11,8 +11,12 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.assertj.core.util.Throwables;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outbox;
@@ -213,6 +217,34 @@ class FireAtomicityTest {
         assertThat(sales.count()).isZero();
     }
 
+    @Test
+    void anExecutorsThreadIsNamed() {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        Executor executor = task -> {
+            Thread thread = new Thread(task, "mailer-1");
+            thread.setContextClassLoader(loader);
+            thread.start();
+        };
+
+        assertThatThrownBy(() -> sales.sell(() -> CompletableFuture.runAsync(() -> events.fire(new Placed("1")), executor)
+                        .join()))
+                .rootCause()
+                .hasMessageContaining("without a transaction. This is the thread 'mailer-1' of an executor");
+    }
+
+    @Test
+    void aByteArrayIsNamedAsTheCauseOfALargePayload(TestOutbox outbox) {
+        byte[] scan = new byte[300_000];
+        new Random(1).nextBytes(scan);
+
+        assertThatThrownBy(() -> sales.sell(() -> events.fire(new Scanned("1", scan))))
+                .hasMessageContaining("byte[] as an array of numbers")
+                .hasMessageNotContaining("raise the limit");
+
+        sales.sell(() -> events.fire(new Checked("1", Base64.getEncoder().encodeToString(scan))));
+        assertThat(outbox.committed()).hasSize(1);
+    }
+
     private static Runnable caught(Runnable call) {
         return () -> assertThatThrownBy(call::run).isInstanceOf(Exception.class);
     }
@@ -232,6 +264,10 @@ class FireAtomicityTest {
         @AggregateId
         String id();
     }
+
+    @Outboxed(aggregate = "order", type = "scanned", channel = "orders")
+    @SuppressWarnings("ArrayRecordComponent") // As users write it.
+    public record Scanned(@AggregateId String id, byte[] image) {}
 
     record Ambiguous(String id) implements Left, Right {}
 }
