@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -34,7 +35,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
                 .andIfPresent("e.aggregateid = ?", storedId)
                 .andIfPresent("e.type = ?", criteria.type())
                 .andIfPresent("e.id = ?", criteria.id())
-                .andIfPresent("e.error_kind = ?", criteria.errorKind())
+                .and(errorKind(criteria))
                 .andIfPresent(since + " >= ?", criteria.from())
                 .andIfPresent(since + " < ?", criteria.until());
         if (criteria.isScheduled()) {
@@ -42,6 +43,22 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
                     "e.reason IN (?, ?) AND e.available_at IS NOT NULL", Waiting.SCHEDULED, Waiting.DELAYED);
         }
         return new EventQuery(criteria, condition);
+    }
+
+    /**
+     * {@link PermanentFailureException} also selects a parked event that is quarantined for the permanent failure with which it
+     * was parked, whatever class was thrown. Up to release 10, that was its error kind.
+     */
+    private static Fragment errorKind(EventCriteria criteria) {
+        Optional<String> kind = criteria.errorKind();
+        if (criteria.state() == EventState.QUARANTINED
+                && kind.equals(Optional.of(PermanentFailureException.class.getSimpleName()))) {
+            return Fragment.of(
+                    "(e.error_kind = ? OR (e.attempts = 1 AND e.headers LIKE ?))",
+                    kind.orElseThrow(),
+                    "%\"" + ParkingChannel.FAILURE + "\":\"permanent %");
+        }
+        return Fragment.EMPTY.andIfPresent("e.error_kind = ?", kind);
     }
 
     /**

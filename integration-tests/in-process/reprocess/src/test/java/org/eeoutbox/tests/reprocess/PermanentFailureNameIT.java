@@ -6,9 +6,12 @@ import java.util.List;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parked event whose exception is listed in {@code permanent-failures}. */
+@Tag("smoke")
 class PermanentFailureNameIT extends Releases {
 
     @Override
@@ -16,8 +19,10 @@ class PermanentFailureNameIT extends Releases {
         return Postgres.builder().fsync(false).start();
     }
 
-    @Test
-    void theThrownExceptionIsNamedAndOneCommandRetriesItsEvent() throws Exception {
+    /** Release 10 stored the second of these error kinds. */
+    @ParameterizedTest
+    @ValueSource(strings = {"IllegalStateException", "PermanentFailureException"})
+    void theThrownExceptionIsNamedAndOneCommandRetriesItsEvent(String kind) throws Exception {
         settings.put("outbox.defaults", Setting.DEFAULTS.max());
         settings.put("outbox.consumer.orders.permanent-failures", "java.lang.IllegalStateException");
         Release shop = deploy(Shop.Placed.class, FailingBilling.class);
@@ -37,7 +42,7 @@ class PermanentFailureNameIT extends Releases {
                 .containsExactly(FailingBilling.class.getName()
                         + ".on: java.lang.IllegalStateException: The tax service is down.");
 
-        paste("outboxctl retry --failed --channel orders --error-kind IllegalStateException --reason OPS-17 --yes");
+        paste("outboxctl retry --failed --channel orders --error-kind " + kind + " --reason OPS-17 --yes");
         assertThat(effects("billing")).containsExactly("billing 42 1");
     }
 }
