@@ -170,8 +170,8 @@ record ConsumerBean(
             application.support().releaseConnections();
             tenant.call(() -> application.requests().within(() -> {
                 Object payload = payload(application, choice, event);
-                CurrentDelivery delivery =
-                        new CurrentDelivery(consumer.signature(), event.metadata(), payload, outcome, attempt.request());
+                CurrentDelivery delivery = new CurrentDelivery(
+                        consumer.signature(), event.metadata(), payload, outcome, attempt.request());
                 invoke(application.beans(), application.support(), delivery, attempt);
                 return true;
             }));

@@ -1,8 +1,8 @@
 package org.eeoutbox.jpa.capture;
 
 import java.util.regex.Pattern;
-import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.NullMarked;
 
 /** Says how the code on this thread can get the transaction that it lacks. */
@@ -30,6 +30,7 @@ final class MissingTransaction {
 
     private static boolean runsATask() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> TASK.matcher(frame.getClassName()).find()));
+                .walk(frames -> frames.anyMatch(
+                        frame -> TASK.matcher(frame.getClassName()).find()));
     }
 }

@@ -110,8 +110,11 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
      * container does not show, and their events would vanish.
      */
     private void observe(AfterBeanDiscovery discovery, boolean async, int priority) {
-        discovery.addObserverMethod(
-                new EventObserver(async, priority, event -> fired(event.getEvent(), () -> event.getMetadata().getQualifiers(), async, () -> isOurs(event))));
+        discovery.addObserverMethod(new EventObserver(
+                async,
+                priority,
+                event -> fired(
+                        event.getEvent(), () -> event.getMetadata().getQualifiers(), async, () -> isOurs(event))));
     }
 
     /**

@@ -66,7 +66,7 @@ final class QualifiedConsumers {
 
     void checkAtStart(List<EventType> types, Config config) {
         List<Mistake> mistakes = new ArrayList<>();
-        for (Requirement each : requirements) {
+        for (Requirement each : List.copyOf(requirements)) {
             List<Injection> qualified = injections.stream()
                     .filter(injection -> !injection.qualifiers().isEmpty())
                     .filter(injection -> types.stream()
@@ -86,7 +86,7 @@ final class QualifiedConsumers {
 
     /** Warns once for each consumer, or throws each time. */
     void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> qualifiers, Config config) {
-        for (Requirement each : requirements) {
+        for (Requirement each : List.copyOf(requirements)) {
             if (each.concerns(fired, type) && !each.isMetBy(qualifiers.get())) {
                 Mistake.report(List.of(mistake(each, fired)), config);
                 requirements.remove(each);
@@ -120,7 +120,8 @@ final class QualifiedConsumers {
 
     private static Mistake mistake(Requirement unmet, Class<?> fired) {
         return new Mistake(
-                "The consumer " + unmet.method() + " has the qualifier " + unmet.qualifier() + ", but " + fired.getName()
+                "The consumer " + unmet.method() + " has the qualifier " + unmet.qualifier() + ", but "
+                        + fired.getName()
                         + " is fired without it. Qualifiers are not stored, so the consumer would get those events too.",
                 "Declare one event class for each fact, and remove the qualifier.",
                 "remove the qualifier from the consumer",

@@ -226,8 +226,9 @@ class FireAtomicityTest {
             thread.start();
         };
 
-        assertThatThrownBy(() -> sales.sell(() -> CompletableFuture.runAsync(() -> events.fire(new Placed("1")), executor)
-                        .join()))
+        assertThatThrownBy(() ->
+                        sales.sell(() -> CompletableFuture.runAsync(() -> events.fire(new Placed("1")), executor)
+                                .join()))
                 .rootCause()
                 .hasMessageContaining("without a transaction. This is the thread 'mailer-1' of an executor");
     }

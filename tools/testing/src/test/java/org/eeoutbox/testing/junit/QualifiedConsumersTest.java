@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Qualifiers are not stored, so set 5 refuses an event that a consumer's qualifier excludes. Older sets warn. */
 @Tag("smoke")
+@Tag("guard")
 class QualifiedConsumersTest {
 
     @Outboxed(aggregate = "booking", type = "booking", channel = "bookings")
