@@ -12,22 +12,16 @@ import org.junit.jupiter.api.Test;
 @Tag("guard")
 class SimulationIT {
 
-    private static final int FIRST_SEEDS = 4 * Deployments.SEEDS_EACH;
-
-    @Test
-    void consumingKeepsItsPromisesInTheFirstSeeds() throws Exception {
-        assertThat(failures(Product.H2, 0, FIRST_SEEDS)).isEmpty();
-    }
+    private static final int RELEASE_SEEDS = 4 * Deployments.SEEDS_EACH;
 
     @Test
     void consumingKeepsItsPromisesOnH2() throws Exception {
-        int remaining = Deployments.DEFAULT_SEEDS - FIRST_SEEDS;
-        assertThat(failures(Product.H2, FIRST_SEEDS, remaining)).isEmpty();
+        assertThat(failures(Product.H2, 0, Deployments.DEFAULT_SEEDS)).isEmpty();
     }
 
     @Test
     void aRunningConsumerMissesNothingDuringReleases() throws Exception {
-        assertThat(failuresOfReleases(Product.H2, 0, FIRST_SEEDS)).isEmpty();
+        assertThat(failuresOfReleases(Product.H2, 0, RELEASE_SEEDS)).isEmpty();
     }
 
     static List<String> failuresOfReleases(Product db, long from, int seeds) throws Exception {
