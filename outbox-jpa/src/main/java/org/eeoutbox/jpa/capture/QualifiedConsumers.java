@@ -25,9 +25,13 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>Code can add qualifiers with {@code select}, so in general only {@code fire} shows that. The deployment shows it if one
  * injected {@code Event} has the consumer's qualifier, and another has different ones.
+ *
+ * <p>If no event seems to have a qualifier at all, the application relies on getting them all, and is only warned.
  */
 @NullMarked
 final class QualifiedConsumers {
+
+    private static final int REFUSED_FROM = 5;
 
     private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier) {
 
@@ -42,10 +46,9 @@ final class QualifiedConsumers {
 
     private record Injection(Class<?> eventClass, List<Annotation> qualifiers) {}
 
-    /** Those that have not been logged. */
     private final Set<Requirement> requirements = ConcurrentHashMap.newKeySet();
-
     private final Set<Injection> injections = ConcurrentHashMap.newKeySet();
+    private final Set<Mistake> logged = ConcurrentHashMap.newKeySet();
 
     void addConsumer(String method, UsedClasses.Parameter parameter, Annotation[] annotations) {
         qualifiersIn(List.of(annotations)).forEach(each -> requirements.add(new Requirement(method, parameter, each)));
@@ -66,7 +69,7 @@ final class QualifiedConsumers {
 
     void checkAtStart(List<EventType> types, Config config) {
         List<Mistake> mistakes = new ArrayList<>();
-        for (Requirement each : List.copyOf(requirements)) {
+        for (Requirement each : requirements) {
             List<Injection> qualified = injections.stream()
                     .filter(injection -> !injection.qualifiers().isEmpty())
                     .filter(injection -> types.stream()
@@ -77,19 +80,24 @@ final class QualifiedConsumers {
                     .filter(injection -> !each.isMetBy(injection.qualifiers()))
                     .toList();
             if (!excluded.isEmpty() && excluded.size() < qualified.size()) {
-                mistakes.add(mistake(each, excluded.get(0).eventClass()));
-                requirements.remove(each);
+                mistakes.add(mistake(each, excluded.get(0).eventClass(), REFUSED_FROM));
             }
         }
         Mistake.report(mistakes, config);
+        logged.addAll(mistakes);
     }
 
-    /** Warns once for each consumer, or throws each time. */
+    /** Warns once for each consumer and class, or throws each time. */
     void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> qualifiers, Config config) {
-        for (Requirement each : List.copyOf(requirements)) {
+        for (Requirement each : requirements) {
             if (each.concerns(fired, type) && !each.isMetBy(qualifiers.get())) {
-                Mistake.report(List.of(mistake(each, fired)), config);
-                requirements.remove(each);
+                boolean selects = !qualifiersIn(qualifiers.get()).isEmpty()
+                        || injections.stream().anyMatch(injection -> each.isMetBy(injection.qualifiers()));
+                Mistake mistake = mistake(each, fired, selects ? REFUSED_FROM : Integer.MAX_VALUE);
+                if (!logged.contains(mistake)) {
+                    Mistake.report(List.of(mistake), config);
+                    logged.add(mistake);
+                }
             }
         }
     }
@@ -118,13 +126,13 @@ final class QualifiedConsumers {
         }
     }
 
-    private static Mistake mistake(Requirement unmet, Class<?> fired) {
+    private static Mistake mistake(Requirement unmet, Class<?> fired, int refusedFrom) {
         return new Mistake(
                 "The consumer " + unmet.method() + " has the qualifier " + unmet.qualifier() + ", but "
                         + fired.getName()
                         + " is fired without it. Qualifiers are not stored, so the consumer would get those events too.",
                 "Declare one event class for each fact, and remove the qualifier.",
                 "remove the qualifier from the consumer",
-                5);
+                refusedFrom);
     }
 }

@@ -54,6 +54,12 @@ class QualifiedConsumersTest {
     }
 
     @ApplicationScoped
+    static class Refunds {
+        @Incoming("bookings")
+        public void refund(@Cancelled Booking booking) {}
+    }
+
+    @ApplicationScoped
     static class Archive {
         @Incoming("bookings")
         public void store(@Any Booking booking) {}
@@ -141,6 +147,19 @@ class QualifiedConsumersTest {
         desk.cancel();
 
         assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    /** That consumer could only have been meant to get every event. */
+    @Test
+    void aQualifierThatNoEventHasIsOnlyLogged() throws Exception {
+        Desk desk = start(5, Refunds.class);
+        Demarcation transaction = container.beans().select(Demarcation.class).get();
+
+        transaction.run(() -> desk.unqualified().fire(new Booking("1")));
+        transaction.run(() -> desk.unqualified().fire(new Booking("2")));
+
+        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Refunds.refund has the qualifier");
+        assertThatThrownBy(desk::book).hasMessageContaining("Refunds.refund has the qualifier");
     }
 
     @Test
