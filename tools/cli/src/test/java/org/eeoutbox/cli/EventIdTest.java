@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The everyday commands take and print the ID that the log has. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 class EventIdTest {
 
     @AutoClose

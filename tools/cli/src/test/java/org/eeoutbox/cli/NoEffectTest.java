@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A command that has had no effect says so, and why. Its exit code is the one that scripts know. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 class NoEffectTest {
 
     private static final String KEY = "a:" + "A".repeat(32);

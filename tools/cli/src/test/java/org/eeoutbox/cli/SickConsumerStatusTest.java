@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What status and doctor say while billing is sick or paused. It shares the local channel orders with shipping, and both park. */
-@Tag("smoke")
+@Tag("full")
 class SickConsumerStatusTest {
 
     private static final String BILLING = "orders@billing";

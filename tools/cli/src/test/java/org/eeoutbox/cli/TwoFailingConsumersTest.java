@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Billing and shipping have both failed: on a parked event each, and on a shared one that has billing's error. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 class TwoFailingConsumersTest {
 
     private static final String SHARED = "00000000-0000-0001-0000-000000000001";

@@ -18,7 +18,6 @@ import org.eeoutbox.lab.Markdown;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Upgrades the tables and roles of releases 4 to 11. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
-@Tag("smoke")
 class UpgradePagesIT {
 
     private static final String DBA = "dba";

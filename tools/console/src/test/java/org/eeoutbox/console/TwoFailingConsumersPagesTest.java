@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Billing and shipping have both failed: on a parked event each, and on a shared one that has billing's error. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 class TwoFailingConsumersPagesTest extends EmbeddedConsole {
 
     private static final String BOTH = ": 'billing', 'shipping'.";

@@ -4,6 +4,7 @@ import static java.math.BigDecimal.TEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Deploys a publishing and a consuming service with the keys of each broker's guide. The kit has no connector, so
  * {@code BrokerPagesTest} gives the same keys to the connectors' bindings.
  */
+@Tag("full")
 class BrokerGuidesTest {
     private static final String STRICT = "outbox.messaging.strict=true\n";
     private static final String CONCURRENT = "outbox.consumer.orders.concurrency=8\n";

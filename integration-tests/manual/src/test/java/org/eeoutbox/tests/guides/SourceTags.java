@@ -33,8 +33,10 @@ import org.junit.platform.engine.TestTag;
 final class SourceTags {
     private static final Pattern TAG = Pattern.compile("@(?:Arch)?Tag\\((?:value = )?\"(.*)\"\\)");
 
-    private final List<Path> sources = Build.sources();
-    private final Map<Path, Type> parsed = new HashMap<>();
+    private static final List<Path> SOURCES = Build.sources().stream()
+            .filter(source -> source.toString().endsWith(".java"))
+            .toList();
+    private static final Map<Path, Type> PARSED = parse(SOURCES);
 
     private record Type(CompilationUnitTree file, ClassTree tree) {
         Stream<Type> members() {
@@ -47,20 +49,16 @@ final class SourceTags {
     /** The files of the classes whose qualified names end with this one. */
     Stream<Path> named(String name) {
         Path end = Path.of(name.replace('.', '/') + ".java");
-        return sources.stream().filter(source -> source.endsWith(end));
+        return SOURCES.stream().filter(source -> source.endsWith(end));
     }
 
     boolean isAbstract(Path source) {
-        return parsed.computeIfAbsent(source, SourceTags::parse)
-                .tree()
-                .getModifiers()
-                .getFlags()
-                .contains(Modifier.ABSTRACT);
+        return PARSED.get(source).tree().getModifiers().getFlags().contains(Modifier.ABSTRACT);
     }
 
     /** The tags that JUnit gives each test of a class, including the inherited and the nested tests. */
     List<Set<TestTag>> ofEachTest(Path source) {
-        return ofEachTest(parsed.computeIfAbsent(source, SourceTags::parse), Set.of());
+        return ofEachTest(PARSED.get(source), Set.of());
     }
 
     private List<Set<TestTag>> ofEachTest(Type type, Set<TestTag> enclosing) {
@@ -102,7 +100,7 @@ final class SourceTags {
                 .members()
                 .filter(member -> member.tree().getSimpleName().contentEquals(name))
                 .findFirst()
-                .or(() -> named(qualified).findFirst().map(file -> parsed.computeIfAbsent(file, SourceTags::parse)));
+                .or(() -> named(qualified).findFirst().map(PARSED::get));
     }
 
     private static boolean has(ModifiersTree modifiers, String annotation) {
@@ -120,12 +118,19 @@ final class SourceTags {
         return new Type(file, (ClassTree) file.getTypeDecls().get(0));
     }
 
-    private static Type parse(Path source) {
+    /** Uses one task for all files, since creating a task costs more than parsing a file. */
+    private static Map<Path, Type> parse(List<Path> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
-            JavacTask task = (JavacTask)
-                    compiler.getTask(null, files, null, List.of("-proc:none"), null, files.getJavaFileObjects(source));
-            return topLevel(task.parse().iterator().next());
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources));
+            Map<Path, Type> types = new HashMap<>();
+            for (CompilationUnitTree file : task.parse()) {
+                if (!file.getTypeDecls().isEmpty()) {
+                    types.put(files.asPath(file.getSourceFile()), topLevel(file));
+                }
+            }
+            return types;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

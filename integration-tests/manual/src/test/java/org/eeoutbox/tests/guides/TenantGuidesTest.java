@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What needs Hibernate or PostgreSQL runs on servers, in integration-tests/servers/tenants. */
+@Tag("full")
 class TenantGuidesTest {
     private static final String ON_SERVERS = "The tenants' WildFlyIT runs it, with Hibernate and PostgreSQL.";
 

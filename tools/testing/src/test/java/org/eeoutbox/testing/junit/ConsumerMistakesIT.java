@@ -40,11 +40,9 @@ import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.internal.PackagePrivateConsumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the relay and the inbox together report about faulty consumers. */
-@Tag("smoke")
 class ConsumerMistakesIT {
     private static final Logger LOGGER = Logger.getLogger("org.eeoutbox.consumer");
 

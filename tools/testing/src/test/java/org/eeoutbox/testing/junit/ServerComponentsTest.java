@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Code that a server accepts and plain CDI does not. */
 @NullMarked
-@Tag("smoke")
+@Tag("full")
 class ServerComponentsTest {
 
     @Nested

@@ -11,11 +11,9 @@ import java.util.logging.SimpleFormatter;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outbox warns of the two problems that Kafka Connect's task status does not show. */
-@Tag("smoke")
 class ReaderWarningsIT {
 
     private final Logger logger = Logger.getLogger("org.eeoutbox.retention");

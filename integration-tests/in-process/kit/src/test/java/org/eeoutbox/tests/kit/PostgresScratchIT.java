@@ -14,10 +14,8 @@ import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("smoke")
 class PostgresScratchIT extends ScratchDatabaseContract {
     @Override
     DatabaseServer startServer() {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("smoke")
+@Tag("full")
 class RefusedDeploymentsTest {
     private static final String REAL = "jdbc:h2:mem:real";
 

@@ -33,14 +33,12 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A consumer's call of the outbox's API fails. That uses an attempt if the consumer is at fault, and none if the tables are. */
 @NullMarked
-@Tag("smoke")
 class FailingApiCallsIT {
 
     /** More than the attempts allow, even if each is repeated for a lost connection. */

@@ -29,13 +29,11 @@ import org.eeoutbox.tests.reprocess.Shop.Placed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that outlast a timeout of the server or the database, and a method that leaves its transaction to its caller. */
-@Tag("smoke")
 class LongTransactionsIT {
 
     /** Longer than any call takes on a slow machine, so that only the node's clock makes a call slow. */

@@ -2,9 +2,7 @@ package org.eeoutbox.tests.reprocess;
 
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
-import org.junit.jupiter.api.Tag;
 
-@Tag("smoke")
 class PostgreSqlNodeReportsIT extends NodeReportsContract {
 
     @Override

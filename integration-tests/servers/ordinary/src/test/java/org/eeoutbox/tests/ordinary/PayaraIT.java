@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.AppServer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("smoke")
 class PayaraIT extends ShopContract {
     @Override
     AppServer startServer(Path directory, List<Application> applications) throws IOException {

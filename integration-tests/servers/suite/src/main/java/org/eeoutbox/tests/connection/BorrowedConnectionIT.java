@@ -18,14 +18,12 @@ import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outbox's read timeout passes through the server's wrapper, and does not stay in its pool of one connection. */
 @ArquillianTest
 @NullMarked
 @SuppressWarnings("NullAway.Init") // The container injects the fields.
-@Tag("smoke-wildfly")
 class BorrowedConnectionIT {
 
     @Resource(lookup = "java:comp/env/jdbc/outbox-single")

@@ -4,11 +4,9 @@ import java.util.Map;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.Tag;
 
 /** The providers' own properties: Hibernate validates before the outbox starts, and EclipseLink may drop after. */
 @ArquillianTest
-@Tag("smoke-wildfly")
 class ProviderGenerationIT extends GeneratedTables {
 
     @Deployment

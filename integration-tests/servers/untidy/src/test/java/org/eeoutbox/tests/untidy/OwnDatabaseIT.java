@@ -10,12 +10,10 @@ import org.eeoutbox.testing.junit.TestDatabase;
 import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 
 /** Runs the shop's tests on PostgreSQL, on the tables of its own Flyway. */
 @OutboxTest(database = OwnDatabaseIT.Server.class)
-@Tag("smoke")
 class OwnDatabaseIT {
     /** The kit would prefer Hibernate, which is on the class path. */
     static final String ECLIPSELINK = "jakarta.persistence.provider=org.eclipse.persistence.jpa.PersistenceProvider";
