@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
+@Tag("guard")
 @OutboxTest(beans = EntityCallbackTest.App.class, config = "outbox.defaults=5")
 class EntityCallbackTest {
 
