@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes that no sample shows. Each nested class checks an application against the file of the released one. */
-@Tag("full")
+@Tag("smoke")
 class ContractEvolutionTest {
     private static final String OUTGOING = "mp.messaging.outgoing.bills.";
     private static final String INCOMING = "mp.messaging.incoming.carts.";
