@@ -64,6 +64,10 @@ final class Messages implements AutoCloseable {
             return partition;
         }
 
+        byte[] rawKey() {
+            return record.key();
+        }
+
         void ack() {
             partition.ack(pending);
         }

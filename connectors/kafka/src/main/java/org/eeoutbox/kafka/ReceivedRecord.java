@@ -44,7 +44,9 @@ final class ReceivedRecord implements Message<Object>, Assignment.Member, Envelo
         List<Header> headers = Stream.of(record.headers().toArray())
                 .map(header -> new Header(header.key(), header.value()))
                 .toList();
-        return new Envelope(RecordMetadata.ofKafka(coordinates, record.key(), headers), record.value());
+        Object key =
+                record.key() == null || RecordMetadata.hasStableText(record.key()) ? record.key() : outcome.rawKey();
+        return new Envelope(RecordMetadata.ofKafka(coordinates, key, headers), record.value());
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,10 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
      * bindings.
      */
     private static final List<String> PREFIXES = List.of("ce_", "cloudEvents:", "cloudEvents_", "ce-");
+
+    /** What {@link Object#toString} writes for an array or an instance of a class, also within a longer text. */
+    private static final Pattern IDENTITY =
+            Pattern.compile("(\\[[A-Z]|[a-z\\d]\\.[A-Z][\\w$]*;?)@[0-9a-f]{1,8}(?![\\w.-])");
 
     /**
      * A header of a Kafka record.
@@ -88,8 +93,10 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
                 "partition", Integer.toString(coordinates.partition()),
                 "offset", Long.toString(coordinates.offset()),
                 "timestamp", Long.toString(coordinates.timestamp())));
-        if (key != null) {
-            details.putAll(key instanceof byte[] bytes ? detailOfKey(bytes) : Map.of(KEY, key.toString()));
+        if (key instanceof byte[] bytes) {
+            details.putAll(detailOfKey(bytes));
+        } else if (key != null) {
+            details.put(KEY, hasStableText(key) ? key.toString() : partitionAsKey(coordinates, key));
         }
         Set<String> seen = new HashSet<>();
         Set<String> repeated = new HashSet<>();
@@ -109,6 +116,27 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
             attributes.putAll(attributesIn(headers, prefix));
         });
         return new RecordMetadata(attributes, headers, details);
+    }
+
+    /**
+     * Tells whether equal keys have the same text, which then names their aggregate.
+     *
+     * @param key the result of a key deserializer
+     * @return false if its text has an object's identity
+     */
+    public static boolean hasStableText(Object key) {
+        String text = key.toString();
+        boolean showsOwnHashCode = key.hashCode() != System.identityHashCode(key)
+                && text.equals(key.getClass().getName() + '@' + Integer.toHexString(key.hashCode()));
+        return key instanceof CharSequence
+                || showsOwnHashCode
+                || !IDENTITY.matcher(text).find();
+    }
+
+    /** Records with equal keys share a partition, so its order includes theirs. Operators see this as the aggregate's id. */
+    private static String partitionAsKey(Coordinates coordinates, Object key) {
+        return "partition " + coordinates.partition() + " of " + coordinates.topic() + ", since "
+                + key.getClass().getName() + " lacks toString";
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
@@ -113,6 +114,33 @@ class OutboxKafkaConsumerIT {
         eventually().until(() -> numbers("slow").contains(30));
         assertThat(numbers("slow")).isEqualTo(upTo(30));
         assertThat(numbers("fast")).isEqualTo(upTo(100));
+    }
+
+    /** Its keys have no {@code toString}. */
+    public static class OpaqueKeys implements Deserializer<Object> {
+        @Override
+        public Object deserialize(String topic, byte[] key) {
+            return new Object();
+        }
+    }
+
+    @Test
+    void recordsAreOrderedByTheBytesOfTheirKey() throws Exception {
+        kafka.settings.put(CONCURRENCY, "4");
+        kafka.set("key.deserializer", OpaqueKeys.class.getName());
+        try (var producer = kafka.producer(Map.of())) {
+            for (Step step : List.of(new Step("slow", 1), new Step("slow", 2), new Step("fast", 1))) {
+                var record = kafka.record(0, step, 0);
+                producer.send(new ProducerRecord<>(record.topic(), 0, step.aggregate(), record.value()))
+                        .get();
+            }
+        }
+        kafka.start(this::work);
+
+        eventually().until(() -> !numbers("fast").isEmpty() && begun.contains(new Step("slow", 1)));
+        assertThat(begun).doesNotContain(new Step("slow", 2));
+        permits.release(2);
+        eventually().untilAsserted(() -> assertThat(numbers("slow")).containsExactly(1, 2));
     }
 
     @ParameterizedTest
