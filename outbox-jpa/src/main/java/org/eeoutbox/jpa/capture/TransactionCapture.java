@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.jpa.provider.JpaProvider;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
@@ -196,6 +197,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
             before = events.size();
             em.flush();
         } while (events.size() > before);
+        JpaProvider.of(em).takePendingLocks();
         return round;
     }
 

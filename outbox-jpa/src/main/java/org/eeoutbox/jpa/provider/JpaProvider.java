@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.provider;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceException;
 import jakarta.persistence.Query;
+import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
 import org.eeoutbox.jpa.store.Schema;
 
@@ -59,6 +61,20 @@ public final class JpaProvider {
             };
         } catch (ReflectiveOperationException | LinkageError e) {
             return () -> BatchContext.unsupported(e);
+        }
+    }
+
+    /** Takes the row locks that the provider would take after its last flush. An unknown version of Hibernate takes them later. */
+    public void takePendingLocks() {
+        try {
+            if (product == Product.HIBERNATE) {
+                HibernateIncrements.runNow(session);
+            }
+        } catch (InvocationTargetException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : new PersistenceException(e.getCause());
+        } catch (ReflectiveOperationException | LinkageError e) {
+            System.getLogger(JpaProvider.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Hibernate's queue is unknown.", e);
         }
     }
 
