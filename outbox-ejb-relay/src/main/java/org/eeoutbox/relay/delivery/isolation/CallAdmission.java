@@ -69,8 +69,8 @@ public final class CallAdmission {
         if (retriesArePaused(turn, now)) {
             return Answer.HOLD_BACK;
         }
-        if (running.size() < limits.concurrency()) {
-            return Answer.BEGIN; // Rules 1, 2 and 5 refuse nothing below this number.
+        if (running.size() < limits.concurrency() && !needsPool(turn.consumer, now)) {
+            return Answer.BEGIN; // Rules 1 and 2 refuse nothing below this number.
         }
         return decideBesideOtherCalls(turn, now);
     }
@@ -88,7 +88,8 @@ public final class CallAdmission {
         if (isAtConcurrency(young)) {
             return isBehindRetries(turn, young) ? longWait(turn) : shortWait(turn);
         }
-        boolean behindQuickCalls = !alike.isEmpty() && !expectedSlow;
+        boolean behindQuickCalls =
+                !expectedSlow && (!alike.isEmpty() || running.stream().noneMatch(call -> call.isSlow(now)));
         return switch (roomInPool(turn, ofConsumer, ofTenant, now)) {
             case ENOUGH -> Answer.BEGIN;
             case UNKNOWN -> Answer.UNKNOWN;
@@ -153,7 +154,7 @@ public final class CallAdmission {
                 && young.stream().anyMatch(call -> call.onDedicatedThread && call.subject.isRetry());
     }
 
-    /** Rule 5: a call beyond {@code concurrency} must leave free connections for the application. Logs a lasting shortage. */
+    /** Rule 5: a further call must leave free connections for the application. Logs a lasting shortage. */
     private Room roomInPool(ConsumerTurn turn, List<ConsumerTurn> ofConsumer, List<ConsumerTurn> ofTenant, long now) {
         if (!turn.subject.usesDefaultPool() || !needsPool(turn.consumer, now)) {
             return Room.ENOUGH;
@@ -179,11 +180,15 @@ public final class CallAdmission {
 
     /**
      * Rule 5: whether a consumer's next call is beyond {@code concurrency}. Other consumers' slow calls count too, until this
-     * consumer has succeeded beside them, since it may hang for the same reason.
+     * consumer has succeeded beside them, since it may hang for the same reason. All channels share that allowance, apart from
+     * each channel's first call.
      */
     private boolean needsPool(ConsumerIsolation consumer, long now) {
         long slowAfter = limits.slowAfter().toNanos();
         Predicate<ConsumerTurn> own = call -> call.consumer.equals(consumer);
+        if (running.size() < limits.concurrency()) {
+            return pool.calls() >= limits.concurrency() && running.stream().anyMatch(own.or(call -> !call.isSlow(now)));
+        }
         Predicate<ConsumerTurn> doubtful =
                 call -> call.isSlow(now) && !consumer.hasSucceededSince(call.startedAt + slowAfter);
         return running.stream().anyMatch(own)
@@ -234,8 +239,8 @@ public final class CallAdmission {
         Answer answer = decide(turn);
         if (answer == Answer.BEGIN) {
             turn.startedAt = clock.getAsLong();
-            if (running.size() >= limits.concurrency()) {
-                reserve(turn);
+            if (subject.usesDefaultPool()) {
+                pool.add();
             }
             running.add(turn);
             ConsumerState state = turn.state();
@@ -244,14 +249,6 @@ public final class CallAdmission {
             }
         }
         return answer;
-    }
-
-    /** Counts a call that is slow, or beyond the channel's concurrency, in the pool's reserve. */
-    synchronized void reserve(ConsumerTurn turn) {
-        if (!turn.inReserve && turn.subject.usesDefaultPool()) {
-            turn.inReserve = true;
-            pool.add();
-        }
     }
 
     /** Records a successful call, which ends the back-off (rule 2). A quick one also shows that the consumer's service works (rule 5). */
@@ -264,7 +261,7 @@ public final class CallAdmission {
     }
 
     synchronized void leave(ConsumerTurn turn) {
-        if (running.remove(turn) && turn.inReserve) {
+        if (running.remove(turn) && turn.subject.usesDefaultPool()) {
             pool.remove();
         }
     }

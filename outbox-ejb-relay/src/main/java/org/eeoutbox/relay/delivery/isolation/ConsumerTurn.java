@@ -37,9 +37,6 @@ public final class ConsumerTurn implements CallTerms {
     /** Whether another call of the consumer and tenant succeeded quickly while this one was slow (rule 5). */
     boolean besideQuickSuccess;
 
-    /** Whether the {@link PoolReserve} counts this turn as holding a connection (rule 5). */
-    boolean inReserve;
-
     boolean onDedicatedThread;
 
     volatile boolean stuck;
@@ -210,9 +207,6 @@ public final class ConsumerTurn implements CallTerms {
                 consumer.noteSlowdown(subject, "a call has been running for", elapsedNanos);
             }
             onDedicatedThread = onDedicatedThread || hangs || consumer.expectsSlowCall(subject, elapsedNanos);
-            if (onDedicatedThread || isSlow(startedAt + elapsedNanos)) {
-                admission.reserve(this);
-            }
             return onDedicatedThread;
         }
     }

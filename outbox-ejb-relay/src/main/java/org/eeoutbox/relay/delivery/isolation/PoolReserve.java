@@ -5,11 +5,11 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the slow calls of all channels from emptying the default store's pool. For every three of them, two connections stay free,
+ * Keeps the calls of all channels from emptying the default store's pool. For every three of them, two connections stay free,
  * up to twelve. Thread-safe.
  *
  * <p>The pool's size is unknown, and so is whether a call holds a connection at all. So the free connections are counted, and
- * each call that begins or ends afterwards is taken to change that number by one. While no call is slow, nothing is counted.
+ * each call that begins or ends afterwards is taken to change that number by one. While only a few calls run, nothing is counted.
  */
 public final class PoolReserve {
 
@@ -33,7 +33,7 @@ public final class PoolReserve {
     /**
      * The result of counting the pool's free connections.
      *
-     * @param latest the free connections plus the slow calls, each of which is assumed to hold one
+     * @param latest the free connections plus the running calls, each of which is assumed to hold one
      * @param available like {@code latest}, but in a shortage the better of the last two counts, since a busy machine can cut one short
      * @param best the highest result since the counts began to find too few
      * @param misses the counts in a row that have found too few, beginning with the best
@@ -70,15 +70,19 @@ public final class PoolReserve {
         this.clock = nanoClock;
     }
 
-    /** Counts a call that is slow, or has begun beside slow ones, as holding a connection. */
+    /** Counts a call as holding a connection. */
     synchronized void add() {
         calls++;
     }
 
     synchronized void remove() {
-        if (--calls == 0) {
+        if (--calls == 0 && last.misses() > 0) {
             last = NO_COUNT;
         }
+    }
+
+    synchronized int calls() {
+        return calls;
     }
 
     /** Whether another call would leave the whole reserve free, or half of it without {@code keepWholeReserve}. Does not block. */

@@ -98,6 +98,22 @@ class CallAdmissionTest {
     }
 
     @Test
+    void fiveBusyChannelsLeaveConnectionsFreeAndEachGetsACall() {
+        size = 20;
+        PoolReserve pool = new PoolReserve(wanted -> Math.min(wanted, size - running.size()), () -> now);
+        List<Integer> calls = new ArrayList<>();
+        for (int channel = 0; channel < 5; channel++) {
+            var admission = new CallAdmission(new CallLimits(4, 8, SLOW_AFTER, true, false), pool, () -> now);
+            var log = new IsolationLog("channel-" + channel, "billing", new LogLimiter(() -> now));
+            billing = new ConsumerIsolation(admission, IsolationSettings.NONE, log);
+            calls.add(fill(billing, EVENT, "", 1).size());
+        }
+
+        assertThat(calls).containsExactly(4, 4, 4, 1, 1);
+        assertThat(ask(EVENT, "")).isEqualTo(Answer.DEFER);
+    }
+
+    @Test
     void aSuccessEndsTheBackOff() {
         channel(true);
         fill(billing, RETRY, "", 30);
