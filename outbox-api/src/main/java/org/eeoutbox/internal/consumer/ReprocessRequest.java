@@ -51,6 +51,9 @@ public final class ReprocessRequest {
     /** The value of {@link #MISSED} once the aggregate has continued without the event. It is no longer than "true", so it always fits. */
     private static final String SKIPPED = "skip";
 
+    /** The value of {@link #MISSED} once the request was quarantined, with its aggregate waiting for it. */
+    private static final String HELD = "hold";
+
     private static final Set<String> OWN = Set.of(HEADER, ROW, MISSED, ParkingChannel.ORIGINAL_ID);
 
     private ReprocessRequest() {}
@@ -150,15 +153,26 @@ public final class ReprocessRequest {
     }
 
     /**
-     * Marks a request for a missed event, so that its aggregate continues without it.
+     * Marks a request for a missed event that is being quarantined.
      *
      * @param request the request's headers
+     * @param hold whether its aggregate waits for it, rather than continuing without it
      * @return its new headers
      */
-    public static Map<String, String> skipped(Map<String, String> request) {
+    public static Map<String, String> quarantined(Map<String, String> request, boolean hold) {
         Map<String, String> headers = new TreeMap<>(request);
-        headers.put(MISSED, SKIPPED);
+        headers.put(MISSED, hold ? HELD : SKIPPED);
         return headers;
+    }
+
+    /**
+     * Tells whether {@link #quarantined} has marked a request as one to wait for.
+     *
+     * @param headers the request's
+     * @return false also if release 10 or 11 has quarantined it
+     */
+    public static boolean isHeld(Map<String, String> headers) {
+        return HELD.equals(headers.get(MISSED));
     }
 
     /**

@@ -21,7 +21,6 @@ import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
@@ -144,9 +143,8 @@ public final class JdbcParking implements Parking {
         }
         var aggregate = new BlockedAggregates.Key(message.aggregateType(), message.aggregateId());
         // A copy gets its position when it is parked, so later events may have lower positions too.
-        return read(sql -> new CatchUpQueue(sql, copy.channel(), aggregate).firstBefore(copy.position(), Set.of()))
-                .flatMap(first -> ReprocessRequest.sequence(first.headers()))
-                .filter(sequence -> Long.parseLong(sequence) < own.sequence())
+        return read(sql -> new CatchUpQueue(sql, copy.channel(), aggregate).firstAwaited(copy.position()))
+                .filter(sequence -> sequence < own.sequence())
                 .isPresent();
     }
 

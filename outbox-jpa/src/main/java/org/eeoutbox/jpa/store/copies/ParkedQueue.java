@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
@@ -110,9 +108,7 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
     /** Returns the sequence of the first event that a catch-up has yet to deliver for the aggregate. */
     public Optional<Long> firstMissed() throws SQLException {
         return new CatchUpQueue(sql, key.channel(), new BlockedAggregates.Key(key.type(), key.id()))
-                .firstBefore(Long.MAX_VALUE, Set.of())
-                .flatMap(first -> ReprocessRequest.sequence(first.headers()))
-                .map(Long::valueOf);
+                .firstAwaited(Long.MAX_VALUE);
     }
 
     /**

@@ -70,6 +70,23 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
         }
     }
 
+    /** Returns the sequence of the first missed event below a position, if the aggregate's other events wait for it. */
+    public Optional<Long> firstAwaited(long position) throws SQLException {
+        Request first = firstBefore(position, Set.of()).orElse(null);
+        return first == null || isFromRelease10(first)
+                ? Optional.empty()
+                : ReprocessRequest.sequence(first.headers()).map(Long::valueOf);
+    }
+
+    /** Events passed a request that release 10 had quarantined. Release 11 writes the same row, but came with schema version 10. */
+    private boolean isFromRelease10(Request request) throws SQLException {
+        return !ReprocessRequest.isHeld(request.headers())
+                && sql.exists(
+                        "SELECT 1 FROM outbox_quarantine WHERE id = ? AND NOT EXISTS"
+                                + " (SELECT 1 FROM outbox_schema WHERE version = 10 AND applied_at <= quarantined_at)",
+                        request.id());
+    }
+
     /** Reads both tables in one statement, so that a request which moves between them is not overlooked. */
     private List<Request> read(long after, long before) throws SQLException {
         String order = " ORDER BY position" + sql.syntax().limit(PAGE);
@@ -109,20 +126,16 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
 
     /** Records whether the aggregate waits for a request that is about to be quarantined, or continues without it. */
     void beforeQuarantine(Row request, boolean hold) throws SQLException {
-        if (hold) {
-            sql.update(
-                    "UPDATE outbox_waiting SET format = ? WHERE id = ?",
-                    ReprocessRequest.CATCH_UP_FORMAT,
-                    request.event().id());
-            return;
-        }
         Map<String, String> headers =
-                ReprocessRequest.skipped(request.event().message().headers());
+                ReprocessRequest.quarantined(request.event().message().headers(), hold);
         sql.update(
-                "UPDATE outbox_waiting SET headers = ? WHERE id = ?",
+                "UPDATE outbox_waiting SET headers = ?" + (hold ? ", format = " + ReprocessRequest.CATCH_UP_FORMAT : "")
+                        + " WHERE id = ?",
                 Headers.toColumn(sql, headers),
                 request.event().id());
-        resume();
+        if (!hold) {
+            resume();
+        }
     }
 
     private Fragment requests() {
