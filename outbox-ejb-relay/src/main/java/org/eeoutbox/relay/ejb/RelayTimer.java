@@ -27,7 +27,9 @@ import org.eeoutbox.relay.node.Node;
  */
 public abstract class RelayTimer {
 
-    private final Map<String, Runnable> tasks = new ConcurrentHashMap<>();
+    private record Task(Runnable work, Duration interval) {}
+
+    private final Map<String, Task> tasks = new ConcurrentHashMap<>();
     private final EarlyStop earlyStop = new EarlyStop();
 
     @Inject
@@ -76,15 +78,20 @@ public abstract class RelayTimer {
                 new DroppedThreads(threads == null ? unnamedThreads : threads, System::nanoTime),
                 contexts == null ? unnamedContexts : contexts);
         running.holdConsumers();
-        node = running.start(plan, beans, host, this::repeat);
+        node = running.start(plan, beans, host, new ServerTimers(host));
         hooks.whenStarted(running::releaseConsumers);
         health.report(node::status);
         Executor inApplication = host.parts();
         earlyStop.register(timers, () -> inApplication.execute(node::stop));
     }
 
-    private void repeat(String name, Runnable task, Duration first, Duration interval) {
-        tasks.put(name, task);
+    /** Creates the EJB's timers again. Public, since only a call through the container may use the timer service. */
+    public void restartTimers() {
+        timers.getTimers().forEach(Timer::cancel);
+        tasks.forEach((name, task) -> createTimer(name, Duration.ZERO, task.interval()));
+    }
+
+    private void createTimer(String name, Duration first, Duration interval) {
         timers.createIntervalTimer(first.toMillis(), interval.toMillis(), new TimerConfig(name, false));
     }
 
@@ -95,7 +102,7 @@ public abstract class RelayTimer {
             if (hooks.tick(System.nanoTime())) {
                 running.assumeStarted();
             }
-            tasks.get(timer.getInfo()).run();
+            tasks.get(timer.getInfo()).work().run();
         });
     }
 
@@ -104,6 +111,38 @@ public abstract class RelayTimer {
         earlyStop.remove();
         if (node != null) {
             node.stop();
+        }
+    }
+
+    private final class ServerTimers implements RunningNode.Timers {
+        private final ManagedThreads host;
+
+        ServerTimers(ManagedThreads host) {
+            this.host = host;
+        }
+
+        @Override
+        public void repeat(String name, Runnable task, Duration first, Duration interval) {
+            tasks.put(name, new Task(task, interval));
+            createTimer(name, first, interval);
+        }
+
+        /** Like the EJB's timers, it pauses while the server is suspended. */
+        @Override
+        public void repeatReport(Node started, Duration first, Duration interval) {
+            Executor inApplication = host.parts();
+            SteadyTimer timer = new SteadyTimer(
+                    () -> {
+                        if (!host.isSuspended()) {
+                            inApplication.execute(started::report);
+                        }
+                    },
+                    () -> inApplication.execute(
+                            () -> beans.select(RelayTimer.class).get().restartTimers()),
+                    System::currentTimeMillis);
+            host.retrying()
+                    .newThread(() -> timer.run(first, interval, started::awaitStop))
+                    .start();
         }
     }
 }

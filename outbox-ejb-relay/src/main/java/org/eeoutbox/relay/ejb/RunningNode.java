@@ -41,6 +41,11 @@ public class RunningNode implements RelayStatus {
     public interface Timers {
         /** Repeats a task until the application stops. Tasks with different names must not delay each other. */
         void repeat(String name, Runnable task, Duration first, Duration interval);
+
+        /** Repeats the node's report, likewise. */
+        default void repeatReport(Node node, Duration first, Duration interval) {
+            repeat("outbox-report", node::report, first, interval);
+        }
     }
 
     private volatile Optional<Node> node = Optional.empty();
@@ -62,7 +67,7 @@ public class RunningNode implements RelayStatus {
             started.tickInterval()
                     .ifPresent(interval -> timers.repeat("outbox-heartbeat", started::tick, interval, interval));
             timers.repeat("outbox-retention", started::runRetention, Duration.ofSeconds(1), Duration.ofMinutes(1));
-            timers.repeat("outbox-report", started::report, Duration.ofSeconds(1), Duration.ofSeconds(3));
+            timers.repeatReport(started, Duration.ofSeconds(1), Duration.ofSeconds(3));
             set(started);
         } catch (RuntimeException e) {
             started.stop(Duration.ZERO);

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.relay.CommittedEvents;
@@ -57,9 +59,9 @@ public final class Node {
     private volatile Optional<String> walState = Optional.empty();
 
     /** A server's timers and the application's commits go on after the stop, until the application has ended. */
-    private volatile boolean stopping;
+    private final CountDownLatch stopBegun = new CountDownLatch(1);
 
-    private final RetentionRuns retentionRuns = new RetentionRuns(() -> stopping);
+    private final RetentionRuns retentionRuns = new RetentionRuns(this::isStopping);
 
     private Node(NodeParts parts, Host host) {
         this.plan = parts.plan();
@@ -145,7 +147,7 @@ public final class Node {
 
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
-        if (stopping) {
+        if (isStopping()) {
             return;
         }
         host.replaceDroppedThreads();
@@ -186,7 +188,7 @@ public final class Node {
     /** Writes the node's report if it is due. To be called every few seconds, on another thread than {@link #tick}. */
     public void report() {
         // A server's pool logs a stack trace for each connection that it cannot open.
-        if (!stopping && (publishing.isEmpty() || !pace.isFailing())) {
+        if (!isStopping() && (publishing.isEmpty() || !pace.isFailing())) {
             delivery.ifPresent(DeliveryEngine::renew);
             reporter.reportIfDue();
             metrics.ifPresent(NodeMetrics::refreshMissingConsumers);
@@ -195,7 +197,7 @@ public final class Node {
 
     /** Runs the default store's retention. To be called about once a minute. */
     public void runRetention() {
-        if (stopping) {
+        if (isStopping()) {
             return;
         }
         metrics.ifPresent(NodeMetrics::exportInboxes);
@@ -234,7 +236,7 @@ public final class Node {
 
     /** Wakes the relay for a transaction of this server. Cheap enough for the thread that has committed it. */
     public void committed(CommittedEvents commit) {
-        if (stopping) {
+        if (isStopping()) {
             return;
         }
         metrics.ifPresent(each -> each.captured(commit.captured()));
@@ -277,9 +279,18 @@ public final class Node {
                 host.withholdsThreads());
     }
 
+    /** Waits up to a limit for the stop to begin, and returns whether it has. */
+    public boolean awaitStop(Duration limit) throws InterruptedException {
+        return stopBegun.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private boolean isStopping() {
+        return stopBegun.getCount() == 0;
+    }
+
     /** Stops within {@code outbox.relay.stop-grace}. A further call only waits for the first. */
     public synchronized void stop() {
-        if (!stopping) {
+        if (!isStopping()) {
             stop(runtime.stopGrace());
         }
     }
@@ -296,7 +307,7 @@ public final class Node {
 
     private void stop(Duration grace, Runnable relaysStopped) {
         long deadline = System.nanoTime() + grace.toNanos();
-        stopping = true;
+        stopBegun.countDown();
         Runnable stopRelays = () -> {
             stores.stop(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             relaysStopped.run();
