@@ -116,4 +116,10 @@ public record CurrentDelivery(
                 .filter(delivery -> delivery.signature.beanClass().isInstance(call.getTarget())
                         && delivery.signature.matches(call.getMethod()));
     }
+
+    /** Leaves out the payload. */
+    @Override
+    public String toString() {
+        return "CurrentDelivery[" + metadata + "]";
+    }
 }

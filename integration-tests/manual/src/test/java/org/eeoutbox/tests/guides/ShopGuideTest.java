@@ -68,6 +68,7 @@ class ShopGuideTest {
                 .java(PUBLISHING.java("record OrderCancelled"))
                 .java(PUBLISHING.java("class Purchase"))
                 .java(PUBLISHING.java("class Orders"))
+                .java(PUBLISHING.java("class FailedCommits"))
                 .java(PUBLISHING.java("class Invoice"))
                 .java(PUBLISHING.java("class Billing"))
                 .test(inFolder(PUBLISHING.java("class ContractTest")))
@@ -169,6 +170,43 @@ class ShopGuideTest {
 
         shop.assertRows("SELECT total FROM invoice WHERE cancelled", "19.99");
         return shown + changed;
+    }
+
+    @Test
+    void concurrentOrdersEachCountInASharedRow() throws Exception {
+        Project project = new Project()
+                .java("@Entity public class DailyTotal { @Id public String id; public int orders; }")
+                .java("""
+                        @ApplicationScoped
+                        public class Statistics {
+                            private final String day = "today";
+
+                            @PersistenceContext
+                            EntityManager em;
+
+                            @Transactional
+                            public void open() {
+                                DailyTotal total = new DailyTotal();
+                                total.id = day;
+                                em.persist(total);
+                            }
+
+                            @Incoming("orders")
+                            @Idempotent("statistics")
+                            public void count(OrderPlaced order) {
+                                %s
+                            }
+                        }
+                        """, CONSUMING.java("DailyTotal"));
+        try (Application shop = project.deploy()) {
+            shop.call("Statistics", "open");
+            for (int i = 0; i < 200; i++) {
+                shop.call("Orders", "place", Tutorial.TOTAL);
+            }
+            shop.startNode();
+            shop.assertRows("SELECT COUNT(*) FROM outbox_inbox WHERE consumer = 'statistics'", "200");
+            shop.assertRows("SELECT orders FROM DailyTotal", "200");
+        }
     }
 
     @Test
