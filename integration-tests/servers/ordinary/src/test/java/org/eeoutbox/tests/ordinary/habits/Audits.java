@@ -16,19 +16,19 @@ import org.eeoutbox.Outboxed;
 @Idempotent("audits")
 public class Audits {
 
-    @Outboxed(aggregate = "one", channel = "one")
+    @Outboxed(aggregate = "one", type = "one", channel = "one")
     public record One(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "two", channel = "two")
+    @Outboxed(aggregate = "two", type = "two", channel = "two")
     public record Two(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "three", channel = "three")
+    @Outboxed(aggregate = "three", type = "three", channel = "three")
     public record Three(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "four", channel = "four")
+    @Outboxed(aggregate = "four", type = "four", channel = "four")
     public record Four(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "five", channel = "five")
+    @Outboxed(aggregate = "five", type = "five", channel = "five")
     public record Five(@AggregateId String id) {}
 
     @ApplicationScoped

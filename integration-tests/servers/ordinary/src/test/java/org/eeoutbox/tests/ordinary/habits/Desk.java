@@ -44,13 +44,13 @@ public class Desk {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Cancelled {}
 
-    @Outboxed(aggregate = "ticket", channel = "tickets")
+    @Outboxed(aggregate = "ticket", type = "ticket", channel = "tickets")
     public record Changed(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "booking", channel = "tickets")
+    @Outboxed(aggregate = "booking", type = "booking", channel = "tickets")
     public record Booking(@AggregateId String id) {}
 
-    @Outboxed(aggregate = "reminder", channel = "tickets")
+    @Outboxed(aggregate = "reminder", type = "reminder", channel = "tickets")
     public record Reminder(
             @AggregateId String id, @AvailableAt Instant due) {}
 
