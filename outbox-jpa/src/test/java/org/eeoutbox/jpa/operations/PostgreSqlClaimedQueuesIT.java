@@ -1,5 +1,11 @@
 package org.eeoutbox.jpa.operations;
 
+import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.OutboxEvent;
+import java.util.OptionalLong;
+import java.time.Instant;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -109,6 +115,65 @@ class PostgreSqlClaimedQueuesIT {
         park(OutboxMessage.about("invoice", "a").channel(BILLING).type("placed"));
 
         assertThat(emptyQueues(relay, LIMITS)).containsExactly(BILLING, MAILER);
+    }
+
+    /** Three queries answer whether an aggregate has a queue. A false "empty" from any of them would reorder effects. */
+    @ParameterizedTest
+    @CsvSource({
+        "no rows, EMPTY, true",
+        "pending, DRAINING, false",
+        "blocked, HELD, false",
+        "quarantined, HELD, false",
+        "skipped, EMPTY, true",
+        "scheduled, EMPTY, true",
+        "expired counter, DRAINING, false",
+        "catch-up, HELD, false",
+        "quarantined catch-up, HELD, false",
+        "quarantined catch-up on schema 9, HELD, false",
+        "skipped catch-up, EMPTY, false"
+    })
+    void theThreeQueriesAgree(String rows, Parking.State state, boolean emptyToFastQueries) throws SQLException {
+        emptyQueues(relay, LIMITS);
+        create(rows);
+
+        AggregateKey key = new AggregateKey(BILLING, "order", "a");
+        assertThat(parking.state(key)).isEqualTo(state);
+        assertThat(parking.withoutQueue(Set.of(key)).contains(key)).isEqualTo(emptyToFastQueries);
+        assertThat(emptyQueues(relay, LIMITS).contains(BILLING)).isEqualTo(emptyToFastQueries);
+    }
+
+    private void create(String rows) throws SQLException {
+        if (rows.contains("catch-up")) {
+            requestCatchUp();
+        } else if (!rows.equals("no rows")) {
+            park(rows.equals("scheduled") ? copy("a").unordered().availableAt(Instant.now()) : copy("a"));
+        }
+        switch (rows.split(" ", -1)[0]) {
+            case "blocked" -> settleCopy(copy -> failed(copy, Optional.of(Duration.ofHours(1))));
+            case "quarantined" -> settleCopy(copy -> failed(copy, Optional.empty()));
+            case "skipped" ->
+                settleCopy(copy -> new Outcome(List.of(), List.of(new Failed(copy, true, "kind", "error", Optional.empty(), false))));
+            case "expired" -> {
+                tables.execute("UPDATE outbox_schema SET applied_at = CURRENT_TIMESTAMP WHERE version = -2");
+                tables.execute("DELETE FROM outbox_aggregate");
+            }
+            default -> {}
+        }
+        if (rows.endsWith("schema 9")) {
+            tables.execute("DELETE FROM outbox_schema WHERE version = 10");
+        }
+    }
+
+    private void requestCatchUp() throws SQLException {
+        UUID request = UUID.randomUUID();
+        OutboxEvent missed = new OutboxEvent(
+                UUID.randomUUID(), copy("a").json("{}").build(), OptionalLong.of(1), OptionalLong.of(0), Instant.EPOCH, 0, 1);
+        relay.offer(List.of(new OutboxStore.ServedConsumer("orders", "billing", true)));
+        schema.runner(ofRelay).commit(sql -> {
+            new RequestRows(sql, BILLING)
+                    .insert(request, missed, ReprocessRequest.ofMissed(request, missed), ReprocessRequest.CATCH_UP_FORMAT);
+            return true;
+        });
     }
 
     /** A node whose claim has ended parks an event, and settles it without the shard's lock. */

@@ -17,12 +17,14 @@ final class ReleasedTables {
 
     private ReleasedTables() {}
 
-    static void restore(int schemaVersion, String dump) throws IOException, NamingException, SQLException {
+    static void restore(int schemaVersion, String... dumps) throws IOException, NamingException, SQLException {
         StringBuilder script = new StringBuilder();
         for (int version = 1; version <= schemaVersion; version++) {
             script.append(Files.readString(JPA.resolve("main/resources/META-INF/outbox/ddl/h2/v" + version + ".sql")));
         }
-        script.append(Files.readString(JPA.resolve("test/resources/released/" + dump)));
+        for (String dump : dumps) {
+            script.append(Files.readString(JPA.resolve("test/resources/released/" + dump)));
+        }
         try (Connection connection = InitialContext.<DataSource>doLookup("java:app/jdbc/shop")
                         .getConnection();
                 Statement statement = connection.createStatement()) {
