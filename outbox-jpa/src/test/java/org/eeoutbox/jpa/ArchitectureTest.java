@@ -34,7 +34,7 @@ class ArchitectureTest {
             ".store.copies",
             ".store.backlog",
             ".store.rollout",
-            ".store.report",
+            ".store.presence",
             ".store.relay",
             ".retention",
             ".db.h2",

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
@@ -158,40 +157,4 @@ public interface Parking {
      * @return whether it has pending, waiting or quarantined events
      */
     boolean hasCopies(String channel);
-
-    /**
-     * Finds out whether some deployment has a consumer.
-     *
-     * @param channel the consumer's parking channel
-     * @return whether a relay has recorded the consumer lately; false if the tables are too old to show that
-     */
-    boolean isOffered(String channel);
-
-    /**
-     * Finds the consumers that operators have paused.
-     *
-     * @return their {@linkplain Subscription#ownChannel parking channels}; empty if the tables are too old for pauses
-     */
-    Optional<Set<String>> paused();
-
-    /**
-     * Records a node's consumers, so that operators can pause them. Requires schema version 7.
-     *
-     * @param consumers all consumers of the node
-     */
-    void report(List<Subscription> consumers);
-
-    /**
-     * Opens the {@link CallJournal} of this store.
-     *
-     * @return empty if the schema is too old to have it
-     */
-    Optional<CallJournal> journal();
-
-    /**
-     * Gives access to the nodes' descriptions, without reaching the database.
-     *
-     * @return those in this store
-     */
-    NodeDirectory directory();
 }

@@ -14,6 +14,9 @@ import java.util.Set;
  */
 public record DescribedConsumer(Source source, String name, InboxUse inbox, Set<String> methods, Set<TakenType> types) {
 
+    /** The longest name of a consumer that the tables can hold. */
+    public static final int MAX_NAME = 255;
+
     /**
      * A channel as one node reads it.
      *

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.consumer.Subscription;
 
 /**
- * Which nodes run which consumers. A node runs if it has renewed its row in the crash journal within {@link
- * NodeReport#VALIDITY}. Thread-safe. Each method throws {@link org.eeoutbox.OutboxStoreException} if the database fails.
+ * Which nodes run which consumers, and which of those are paused. {@link Liveness} says for how long a node counts as running. A
+ * thread-safe CDI bean of outbox-jpa, for the default store. Each method throws {@link org.eeoutbox.OutboxStoreException} if the database fails.
  */
 public interface NodeDirectory {
 
@@ -77,4 +79,33 @@ public interface NodeDirectory {
      * @return those of all applications, the newest first; none if the tables are too old
      */
     List<DescribedConsumer> everDescribed(String channel);
+
+    /**
+     * Finds out whether some deployment has a consumer.
+     *
+     * @param channel the consumer's parking channel
+     * @return whether a relay has recorded the consumer lately; false if the tables are too old to show that
+     */
+    boolean isOffered(String channel);
+
+    /**
+     * Finds the consumers that operators have paused.
+     *
+     * @return their {@linkplain Subscription#ownChannel parking channels}; empty if the tables are too old for pauses
+     */
+    Optional<Set<String>> paused();
+
+    /**
+     * Records a node's consumers, so that operators can pause them. Requires schema version 7.
+     *
+     * @param consumers all consumers of the node
+     */
+    void register(List<Subscription> consumers);
+
+    /**
+     * Opens the {@link CallJournal} of this store.
+     *
+     * @return empty if the schema is too old to have it
+     */
+    Optional<CallJournal> journal();
 }

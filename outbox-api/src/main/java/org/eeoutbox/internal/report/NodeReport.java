@@ -1,6 +1,5 @@
 package org.eeoutbox.internal.report;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,11 +13,4 @@ import java.util.UUID;
  *     out, since they may have credentials and may differ between sound nodes
  * @param consumers in a fixed order
  */
-public record NodeReport(UUID id, String name, Map<String, String> destinations, List<ConsumerReport> consumers) {
-
-    /** How often a node renews its report. */
-    public static final Duration INTERVAL = Duration.ofSeconds(15);
-
-    /** How long a report shows that its node runs. Two renewals in a row may fail. */
-    public static final Duration VALIDITY = Duration.ofMinutes(1);
-}
+public record NodeReport(UUID id, String name, Map<String, String> destinations, List<ConsumerReport> consumers) {}

@@ -23,7 +23,7 @@ import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
-import org.eeoutbox.relay.delivery.peers.ConsumerDescriptions;
+import org.eeoutbox.relay.delivery.presence.OwnConsumers;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
@@ -72,23 +72,30 @@ public final class ConsumerWiring {
 
     /** A new engine that has no subscription and is not started; empty if there is no typed consumer. */
     public Optional<DeliveryEngine> engine(
-            Instance<Object> beans, WorkerThreads threads, LongSupplier nanoClock, Duration peerLease) {
+            Instance<Object> beans, WorkerThreads threads, LongSupplier nanoClock, Duration nodeListLease) {
         if (plan.consumers().isEmpty()) {
             return Optional.empty();
         }
         ConfigReader reader = new ConfigReader(facts.config());
-        var descriptions = new ConsumerDescriptions(
-                ApplicationIdentity.of(reader), DefaultSet.of(facts.config()).parksForOtherNodes(), plan.relayed());
+        var own = OwnConsumers.of(
+                registry(beans).channels(),
+                ApplicationIdentity.of(reader),
+                DefaultSet.of(facts.config()).parksForOtherNodes(),
+                plan.relayed());
         var defaults = new DeliveryEngine.Defaults(
-                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed(), descriptions, peerLease);
+                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed(), nodeListLease);
         boolean parks =
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);
         Parking parking = parks ? bean.get() : null;
-        DeliveryEngine engine = new DeliveryEngine(
-                registry(beans), parking == null ? bean::get : () -> parking, defaults, threads, nanoClock);
-        engine.reportMissedEvents(() -> beans.select(MissedEvents.class).get());
-        return Optional.of(engine);
+        return Optional.of(new DeliveryEngine(
+                registry(beans),
+                parking == null ? bean::get : () -> parking,
+                () -> beans.select(MissedEvents.class).get(),
+                own,
+                defaults,
+                threads,
+                nanoClock));
     }
 
     /** Subscribes an engine to the incoming channels of its consumers. */

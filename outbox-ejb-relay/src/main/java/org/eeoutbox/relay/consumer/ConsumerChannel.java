@@ -13,6 +13,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -117,6 +118,11 @@ public final class ConsumerChannel {
         return consumers.stream()
                 .flatMap(each -> each.interests(transport).stream())
                 .toList();
+    }
+
+    /** Looks up the default store's list of nodes. */
+    public NodeDirectory nodes() {
+        return context.nodes().get();
     }
 
     /** Returns an event's type, or an empty string. Throws for a structured CloudEvent that cannot be read. */

@@ -4,11 +4,13 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadDeserializer;
@@ -22,7 +24,8 @@ record ConsumerContext(
         ConsumerSupport support,
         PayloadDecoder decoder,
         Redaction redaction,
-        Optional<Tenancy> tenancy) {
+        Optional<Tenancy> tenancy,
+        Supplier<NodeDirectory> nodes) {
 
     static ConsumerContext of(Instance<Object> beans, Config config) {
         if (beans.select(ConsumerSupport.class).isUnsatisfied()) {
@@ -43,6 +46,7 @@ record ConsumerContext(
                 support,
                 new PayloadDecoder(protectors, beans.select(Upcaster.class), formats, deserializer, renames),
                 new Redaction(protectors),
-                Tenancy.of(beans, requests));
+                Tenancy.of(beans, requests),
+                beans.select(NodeDirectory.class)::get);
     }
 }

@@ -14,11 +14,15 @@ public enum ConsumerLog implements LogMessage {
             321,
             Level.WARNING,
             "The consumers of channel '%s' receive nothing on this server: the channel has no connector, and local delivery needs 'outbox.relay=polling'."),
+    HEARTBEAT_NOT_STORED(
+            390,
+            Level.WARNING,
+            "This node keeps failing to write %s, from which other nodes learn of its consumers. During a release, those may miss events. Fix the cause; 'outboxctl doctor' names a missing privilege."),
     NODES_DIFFER(
             398,
             Level.INFO,
             "Other running nodes have different consumers or event types, as during a release. Each node parks events for the consumers that it lacks."),
-    NOT_PARKED_FOR_PEER(
+    NOT_PARKED_FOR_OTHER_NODE(
             399,
             Level.WARNING,
             "Event %s on channel '%s' cannot be parked, so the consumer '%s' of another node misses it. %s"),

@@ -11,6 +11,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.jspecify.annotations.Nullable;
 
 /** The typed consumers of one deployment, by channel. Immutable. */
@@ -72,6 +73,11 @@ public final class ConsumerRegistry {
     /** Returns the inbox and transaction services that outbox-jpa provides for consumers. */
     public ConsumerSupport support() {
         return context.support();
+    }
+
+    /** Looks up the default store's list of nodes. */
+    public NodeDirectory nodes() {
+        return context.nodes().get();
     }
 
     /** Returns the access to the application's tenants; empty unless it has a {@code Tenants} bean. */

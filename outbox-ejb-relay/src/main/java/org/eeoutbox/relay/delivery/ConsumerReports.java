@@ -26,7 +26,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
-import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -143,7 +143,7 @@ public final class ConsumerReports implements CallObserver {
             case STARTING -> Reception.WAITING;
             case NOT_RECEIVING, STOPPED -> status.awaitsTopic() ? Reception.WAITING : Reception.NOT_RECEIVING;
             case DISABLED -> Reception.DISABLED;
-            case UNKNOWN -> lag.hasConsumedWithin(NodeReport.VALIDITY) ? Reception.RECEIVING : Reception.UNKNOWN;
+            case UNKNOWN -> lag.hasConsumedWithin(Liveness.NODE_VALIDITY) ? Reception.RECEIVING : Reception.UNKNOWN;
         };
     }
 

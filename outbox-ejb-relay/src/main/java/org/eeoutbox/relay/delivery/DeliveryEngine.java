@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,6 +26,7 @@ import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.CallObserver;
@@ -41,21 +41,21 @@ import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.Delivery;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.crash.CrashGuard;
-import org.eeoutbox.relay.delivery.crash.NodeRecord;
 import org.eeoutbox.relay.delivery.isolation.CallAdmission;
 import org.eeoutbox.relay.delivery.isolation.CallLimits;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.PoolMeter;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve;
-import org.eeoutbox.relay.delivery.peers.ConsumerDescriptions;
-import org.eeoutbox.relay.delivery.peers.Peers;
+import org.eeoutbox.relay.delivery.presence.Heartbeat;
+import org.eeoutbox.relay.delivery.presence.OtherNodes;
+import org.eeoutbox.relay.delivery.presence.OwnConsumers;
+import org.eeoutbox.relay.delivery.presence.Pauses;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreGate;
 import org.eeoutbox.relay.delivery.route.TenantGate;
 import org.eeoutbox.relay.delivery.schedule.CallThreads;
 import org.eeoutbox.relay.delivery.schedule.Scheduler;
 import org.eeoutbox.relay.engine.Destinations;
-import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.WorkerThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -71,14 +71,9 @@ public final class DeliveryEngine {
      * @param source the CloudEvents source of local events
      * @param localConcurrency the default concurrency of a local channel, up to set 4
      * @param relayed the channels that the relay has in its plan
-     * @param peerLease for how long a node relies on its list of the other nodes
+     * @param nodeListLease for how long a node relies on its list of the other nodes
      */
-    public record Defaults(
-            String source,
-            int localConcurrency,
-            Set<String> relayed,
-            ConsumerDescriptions descriptions,
-            Duration peerLease) {}
+    public record Defaults(String source, int localConcurrency, Set<String> relayed, Duration nodeListLease) {}
 
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
@@ -97,11 +92,8 @@ public final class DeliveryEngine {
     private final LocalChannels local;
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
-    private final NodeRecord record;
-    private final Set<String> relayed;
     private final int localConcurrency;
-    private final Peers peers;
-    private final Membership membership;
+    private final Heartbeat heartbeat;
     private volatile boolean started;
     private volatile boolean stopping;
 
@@ -114,20 +106,27 @@ public final class DeliveryEngine {
     public DeliveryEngine(
             ConsumerRegistry registry,
             Supplier<Parking> parking,
+            Supplier<MissedEvents> gaps,
+            OwnConsumers own,
             Defaults defaults,
             WorkerThreads threads,
             LongSupplier nanoClock) {
         this.registry = registry;
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.local = new LocalChannels(routes, defaults);
-        this.relayed = defaults.relayed();
         this.localConcurrency = defaults.localConcurrency();
         this.threads = threads;
         this.clock = nanoClock;
-        this.record = new NodeRecord(() -> parking.get().journal(), consumers().keySet(), nanoClock);
-        this.peers = new Peers(
-                defaults.descriptions().of(record.id(), registry.channels()), parking, defaults.peerLease(), nanoClock);
-        CrashGuard crashes = new CrashGuard(record, this::eventName);
+        Supplier<NodeDirectory> directory = registry::nodes;
+        OtherNodes nodes = new OtherNodes(own.node(), directory, defaults.nodeListLease(), nanoClock);
+        this.pauses = new Pauses(
+                own.subscriptions(),
+                nodes,
+                routes.defaultStore().available(),
+                this::commitBeforePause,
+                (each, paused) -> recipient(each.channel(), each.consumer()).setPaused(paused));
+        this.heartbeat = new Heartbeat(own, directory, gaps, nodes, pauses, nanoClock);
+        CrashGuard crashes = new CrashGuard(heartbeat.record(), this::eventName);
         CallFailureClassifier classifier =
                 new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
         PoolReserve pool =
@@ -135,12 +134,12 @@ public final class DeliveryEngine {
         for (ConsumerChannel channel : registry.channels()) {
             CallLimits limits = limitsOf(channel, defaults);
             var admission = new CallAdmission(limits, pool, nanoClock);
-            add(
-                    new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock),
-                    limits);
+            var events =
+                    new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock);
+            events.pauseCheck().use(pauses);
+            events.copiesForOthers().use(nodes, heartbeat.missedEvents());
+            add(events, limits);
         }
-        pauses = new Pauses(List.copyOf(deliveries.values()), routes.defaultStore(), peers, this::commitBeforePause);
-        membership = new Membership(peers, pauses, record, local, nanoClock);
     }
 
     private String eventName(Call call) {
@@ -169,33 +168,13 @@ public final class DeliveryEngine {
                 clock,
                 BatchDelivery.of(events, registry.support()),
                 routes.hasTenants() ? new TenantGate(gate, settings, concurrency, clock) : gate);
-        events.peerCopies().use(peers);
         schedulers.put(channel, scheduler);
         deliveries.put(channel, events);
         local.add(events, scheduler, gate, limits.diverts());
     }
 
-    /**
-     * Reads which consumers are paused, records that this node is running, and checks for missed events. To be called
-     * at each heartbeat. May block on the database.
-     */
-    public void refresh() {
-        membership.heartbeat();
-    }
-
-    /** Takes the place of the first {@link #refresh}. During a release, it waits until the other nodes know this one. */
-    public void join() {
-        membership.join();
-    }
-
-    /** Records that this node is running, if that is due. May block on the database. */
-    public void renew() {
-        membership.renew();
-    }
-
-    /** The id of this run of the node. */
-    public UUID nodeId() {
-        return record.id();
+    public Heartbeat heartbeat() {
+        return heartbeat;
     }
 
     /** Begins to observe the consumers for the node's report, given each channel's {@code max-rate} or 0. */
@@ -213,6 +192,13 @@ public final class DeliveryEngine {
 
     public Pauses pauses() {
         return pauses;
+    }
+
+    /** The incoming channels that a pause has stopped entirely, by the names that their connectors use. */
+    public Set<String> waitingIncomingChannels() {
+        return pauses.waitingChannels().stream()
+                .flatMap(name -> registry.channel(name).incomingName().stream())
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -317,31 +303,6 @@ public final class DeliveryEngine {
         };
     }
 
-    /**
-     * Enables the report of events that new consumers miss during a rolling deployment. Must be called before {@link
-     * #start}.
-     *
-     * @param table called only once the store is reachable
-     */
-    public void reportMissedEvents(Supplier<MissedEvents> table) {
-        List<MissedEvents.Interest> own = registry.channels().stream()
-                .flatMap(channel -> channel.interests(relayed.contains(channel.name())).stream())
-                .toList();
-        if (!own.isEmpty()) {
-            MissedEventsMonitor monitor = new MissedEventsMonitor(table, own, peers, clock);
-            observe(monitor);
-            membership.reportWith(monitor);
-        }
-    }
-
-    /**
-     * Returns the listener through which the relays of all stores report local deliveries, so that missed events can be
-     * detected. Empty unless that detection is enabled.
-     */
-    public Optional<RelayListener> missedEventsListener() {
-        return membership.missedEvents().map(RelayListener.class::cast);
-    }
-
     /** The names of each channel's consumers. */
     public Map<String, List<String>> consumers() {
         return registry.channels().stream()
@@ -354,11 +315,14 @@ public final class DeliveryEngine {
 
     /** Returns a consumer's isolation state, such as whether it is diverted or its circuit breaker is open. */
     public ConsumerIsolation isolation(String channel, String consumer) {
+        return recipient(channel, consumer).isolation();
+    }
+
+    private Recipient recipient(String channel, String consumer) {
         return requireNonNull(deliveries.get(channel)).recipients().stream()
                 .filter(each -> each.name().equals(consumer))
                 .findFirst()
-                .orElseThrow()
-                .isolation();
+                .orElseThrow();
     }
 
     /** The consumer that has lately taken the most time, for each channel that is making calls now. */
@@ -442,7 +406,7 @@ public final class DeliveryEngine {
         subscribers.forEach(ChannelSubscriber::stop);
         try {
             if (started) {
-                membership.handOver(grace.multipliedBy(2).dividedBy(3), poll);
+                heartbeat.handOver(grace.multipliedBy(2).dividedBy(3), local::claimOnlyCopies, poll, local::hasCopies);
             }
             stopRelay.run();
         } finally {
@@ -455,7 +419,7 @@ public final class DeliveryEngine {
             schedulers.values().forEach(scheduler -> scheduler.join(deadline));
             long rolledBack = System.nanoTime() + ROLLBACK_TIME.toNanos();
             schedulers.values().forEach(scheduler -> scheduler.close(rolledBack));
-            membership.leave(grace);
+            heartbeat.leave(grace);
             registry.channels().forEach(ConsumerChannel::close);
         }
     }

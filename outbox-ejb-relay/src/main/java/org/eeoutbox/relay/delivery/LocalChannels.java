@@ -89,7 +89,7 @@ final class LocalChannels {
                         consumer::isPaused,
                         /* batches= */ false,
                         (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store)
-                                || events.peerCopies().isLeftToPeer(consumer, copy.event()),
+                                || events.copiesForOthers().isLeftToOtherNode(consumer, copy.event()),
                         () -> StoppedConsumers.describe(List.of(consumer)));
                 destinations.put(own, new LocalDestination(own, scheduler, gate, consumers, routes.defaultStore()));
                 var offered = new ServedConsumer(

@@ -112,7 +112,7 @@ public final class BeanParts implements NodeParts {
     @Override
     public Optional<DeliveryEngine> delivery(Host host) {
         Optional<DeliveryEngine> delivery =
-                plan.consumers().engine(beans, host, host::consumerNanoTime, host.peerLease());
+                plan.consumers().engine(beans, host, host::consumerNanoTime, host.nodeListLease());
         delivery.ifPresent(engine -> Spans.ofCalls(beans).ifPresent(engine::observe));
         delivery.ifPresent(engine -> beans.select(CallObserver.class).forEach(engine::observe));
         return delivery;

@@ -27,7 +27,7 @@ public interface Host extends WorkerThreads {
     }
 
     /** For how long, in real time, a node relies on its list of the other nodes. It must be the same on all nodes. */
-    default Duration peerLease() {
+    default Duration nodeListLease() {
         return Duration.ofSeconds(3);
     }
 

@@ -18,7 +18,6 @@ import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.channel.ChannelDeployment;
 import org.eeoutbox.relay.channel.RelaySettings;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
-import org.eeoutbox.relay.delivery.Pauses;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
@@ -111,8 +110,8 @@ public final class Node {
     public static Node start(NodeParts parts, Host host) {
         Node node = new Node(parts, host);
         try {
-            node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine.pauses())));
-            node.delivery.ifPresent(DeliveryEngine::join);
+            node.delivery.ifPresent(engine -> engine.pauses().onChange(() -> node.pausesChanged(engine)));
+            node.delivery.ifPresent(engine -> engine.heartbeat().join());
             if (host.hasIncomingConnectors()) {
                 node.delivery.ifPresent(parts::subscribe);
             }
@@ -174,12 +173,12 @@ public final class Node {
     }
 
     private void followPauses() {
-        delivery.ifPresent(DeliveryEngine::refresh);
+        delivery.ifPresent(engine -> engine.heartbeat().beat());
     }
 
     /** Every store is polled, since an idle one would not notice that its events can go on. */
-    private void pausesChanged(Pauses pauses) {
-        Set<String> waiting = pauses.waitingChannels();
+    private void pausesChanged(DeliveryEngine engine) {
+        Set<String> waiting = engine.waitingIncomingChannels();
         receivers.connectors().forEach(each -> each.pause(waiting));
         publishing.ifPresent(each -> each.pace().committed());
         stores.statuses().forEach(store -> stores.poll(store.name()));
@@ -189,7 +188,7 @@ public final class Node {
     public void report() {
         // A server's pool logs a stack trace for each connection that it cannot open.
         if (!isStopping() && (publishing.isEmpty() || !pace.isFailing())) {
-            delivery.ifPresent(DeliveryEngine::renew);
+            delivery.ifPresent(engine -> engine.heartbeat().renewNode());
             reporter.reportIfDue();
             metrics.ifPresent(NodeMetrics::refreshMissingConsumers);
         }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.report.ConsumerReport;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.report.ReportWriter.Conflict;
@@ -51,7 +52,7 @@ final class NodeReporter {
                     report.consumers().stream().map(NodeReporter::urgentFactsOf).toList();
             long now = clock.getAsLong();
             if (!stopped && (now - dueAt >= 0 || !urgent.equals(urgentFacts))) {
-                dueAt = now + NodeReport.INTERVAL.toNanos();
+                dueAt = now + Liveness.NODE_RENEWAL.toNanos();
                 urgentFacts = urgent;
                 writer = writer.or(opener);
                 writer.ifPresent(open -> warn(report, open.write(report)));

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.relay.delivery.Pauses;
+import org.eeoutbox.relay.delivery.presence.Pauses;
 import org.eeoutbox.spi.Backlog;
 
 /** Shows a channel as paused while its consumer is, so that health, alerts and the throttle do not take its events for late. */

@@ -121,7 +121,6 @@ final class Publishing {
         Destinations brokers = parts.brokers();
         List<RelayListener> shared = new ArrayList<>(List.of(activity));
         metrics.ifPresent(shared::add);
-        delivery.flatMap(DeliveryEngine::missedEventsListener).ifPresent(shared::add);
         parts.sendSpans().ifPresent(shared::add);
         shared.addAll(host.listeners());
         return new StoreRelays(
@@ -156,7 +155,7 @@ final class Publishing {
         Destinations all = delivery.map(engine -> engine.destinations(brokers)).orElse(brokers);
         List<RelayListener> listeners = new ArrayList<>(
                 List.of(new LoggingListener(host::nanoTime, settings.names()), vitals.listener(), pace));
-        delivery.ifPresent(engine -> listeners.add(engine.pauses().storeListener()));
+        delivery.ifPresent(engine -> listeners.add(engine.pauses()));
         return new Endpoints(store, host.destinations(all), figures, listeners);
     }
 

@@ -25,7 +25,7 @@ final class ReportSource implements Supplier<NodeReport> {
     private volatile @Nullable String name;
 
     ReportSource(ChannelDeployment plan, @Nullable DeliveryEngine delivery, ReceiverWatch receivers) {
-        this.id = delivery == null ? UUID.randomUUID() : delivery.nodeId();
+        this.id = delivery == null ? UUID.randomUUID() : delivery.heartbeat().nodeId();
         Map<String, Policy> policies =
                 plan.settings().map(settings -> settings.relay().policies()).orElse(Map.of());
         this.consumers = delivery == null

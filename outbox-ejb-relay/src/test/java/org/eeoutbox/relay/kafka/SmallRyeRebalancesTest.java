@@ -22,13 +22,13 @@ class SmallRyeRebalancesTest {
         void onPartitionsLost(Member consumer, Collection<TopicPartition> partitions);
     }
 
-    public record Membership(String groupId, int generationId) {}
+    public record Heartbeat(String groupId, int generationId) {}
 
     public static final class Member {
-        private Membership membership;
+        private Heartbeat membership;
         private List<TopicPartition> assignment;
 
-        public Membership groupMetadata() {
+        public Heartbeat groupMetadata() {
             return membership;
         }
 
@@ -94,7 +94,7 @@ class SmallRyeRebalancesTest {
     }
 
     private void assign(Member consumer, String group, int generation, List<TopicPartition> partitions) {
-        consumer.membership = new Membership(group, generation);
+        consumer.membership = new Heartbeat(group, generation);
         consumer.assignment = partitions;
         listener.onPartitionsAssigned(consumer, partitions);
     }

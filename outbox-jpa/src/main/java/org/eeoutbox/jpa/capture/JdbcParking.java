@@ -18,11 +18,8 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.Subscription;
-import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -31,18 +28,13 @@ import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.provider.TransactionSql;
-import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.copies.ClaimedRow;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
-import org.eeoutbox.jpa.store.report.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -61,7 +53,6 @@ public final class JdbcParking implements Parking {
     private final SqlRunner runner;
     private final Schema schema;
     private final int shards;
-    private volatile boolean hasPauses;
 
     /** The data source is the relay's. */
     public JdbcParking(DataSource dataSource, Schema schema, int shards) {
@@ -166,45 +157,6 @@ public final class JdbcParking implements Parking {
                 .toList())));
     }
 
-    @Override
-    public boolean isOffered(String channel) {
-        return read(sql -> Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)
-                && ConsumerTable.running(sql).stream()
-                        .anyMatch(each -> channel.equals(Parking.channel(each.channel(), each.name()))));
-    }
-
-    @Override
-    public void report(List<Subscription> consumers) {
-        try {
-            runner.commit(sql -> {
-                new SubscriptionTable(sql).report(consumers);
-                return true;
-            });
-        } catch (SQLException e) {
-            throw new OutboxStoreException("Cannot record this node's consumers" + SqlErrors.describe(e), e);
-        }
-    }
-
-    @Override
-    public Optional<Set<String>> paused() {
-        return read(sql -> {
-            hasPauses = hasPauses || Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION);
-            return hasPauses ? Optional.of(new SubscriptionTable(sql).paused()) : Optional.empty();
-        });
-    }
-
-    @Override
-    public Optional<CallJournal> journal() {
-        return read(sql -> Migrations.has(sql, JdbcCallJournal.SCHEMA_VERSION))
-                ? Optional.of(new JdbcCallJournal(runner))
-                : Optional.empty();
-    }
-
-    @Override
-    public NodeDirectory directory() {
-        return new JdbcNodeDirectory(runner);
-    }
-
     /** A listed store's tables may not fit while the application runs. That is no fault of an event. */
     private static SqlContext tables(Schema schema) {
         try {
@@ -229,11 +181,7 @@ public final class JdbcParking implements Parking {
     }
 
     private <T> T read(Sql.Work<T> query) {
-        try {
-            return runner.read(query);
-        } catch (SQLException e) {
-            throw new OutboxStoreException("Cannot look for parked events" + SqlErrors.describe(e), e);
-        }
+        return runner.read("Cannot look for parked events", query);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,6 +155,26 @@ public record Sql(Connection connection, Syntax syntax, UnaryOperator<String> tr
             // No query timeout, because MariaDB would count the handler's time too.
             syntax.stream(query);
             read(bind(query, parameters).executeQuery(), handler);
+        }
+    }
+
+    /** Returns {@code otherwise} if a table is missing or access is denied. The caller's transaction stays usable. */
+    public <T> T unlessDenied(Work<T> work, T otherwise) throws SQLException {
+        Savepoint before = connection().getAutoCommit() ? null : connection().setSavepoint();
+        try {
+            T result = work.in(this);
+            if (before != null) {
+                connection().releaseSavepoint(before);
+            }
+            return result;
+        } catch (SQLException e) {
+            if (!SqlErrors.isDenied(e)) {
+                throw e;
+            }
+            if (before != null) {
+                connection().rollback(before);
+            }
+            return otherwise;
         }
     }
 

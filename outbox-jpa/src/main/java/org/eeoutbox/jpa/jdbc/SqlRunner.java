@@ -59,8 +59,26 @@ public record SqlRunner(DataSource pool, Supplier<SqlContext> context, Duration 
         }
     }
 
+    /** Like {@link #read(Sql.Work)}, but throws an {@link OutboxStoreException} whose message begins with {@code failure}. */
+    public <T> T read(String failure, Sql.Work<T> work) {
+        try {
+            return read(work);
+        } catch (SQLException e) {
+            throw new OutboxStoreException(failure + SqlErrors.describe(e), e);
+        }
+    }
+
+    /** Like {@link #commit(Sql.Work)}, but throws an {@link OutboxStoreException} whose message begins with {@code failure}. */
+    public <T> T commit(String failure, Sql.Work<T> work) {
+        try {
+            return commit(work);
+        } catch (SQLException e) {
+            throw new OutboxStoreException(failure + SqlErrors.describe(e), e);
+        }
+    }
+
     /**
-     * Like {@link #commit}, but repeats the work after a transient failure, such as a deadlock or H2's lock timeout.
+     * Like {@link #commit(Sql.Work)}, but repeats the work after a transient failure, such as a deadlock or H2's lock timeout.
      *
      * @param what completes the sentence "The database could not"
      * @param dryRun whether to roll the work back instead

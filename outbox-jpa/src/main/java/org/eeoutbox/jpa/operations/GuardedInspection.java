@@ -117,8 +117,8 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
                                         session.sql(),
                                         session.sql().now(),
                                         session.stoppedChannels(),
-                                        session.subscriptions(),
-                                        session.reports())
+                                        session.consumers().subscriptions(),
+                                        session.consumers().reports())
                                 .read(busiest));
     }
 
@@ -158,7 +158,12 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public List<ConsumerPause> pausedConsumers() {
-        return access().read(VIEWER, "list the paused consumers", Session::subscriptions).stream()
+        return access()
+                .read(
+                        VIEWER,
+                        "list the paused consumers",
+                        session -> session.consumers().subscriptions())
+                .stream()
                 .flatMap(row -> row.pause().stream())
                 .toList();
     }

@@ -10,7 +10,7 @@ import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -83,7 +83,7 @@ final class CounterExpiry {
             return false;
         }
         if (!startsLate || hasStarted(sql, rules)) {
-            Migrations.require(sql, SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
+            SchemaFeature.SEQUENCE_FLOORS.require(sql, RetentionPeriods.COUNTERS_KEY);
             if (visitCounters(sql, rules) || deleteSkipMarkers(sql)) {
                 return true;
             }

@@ -3,10 +3,8 @@ package org.eeoutbox.jpa.schema;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -63,7 +61,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             " If Flyway or Liquibase has created the tables, upgrade them with that tool instead.";
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
-    private static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
+    static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
             + " the roles, the SQL from 'outboxctl schema print --roles'." + WITH_OWN_TOOL;
     private static final String REPAIR = "run 'outboxctl schema migrate' as the owner of the schema. If the provider"
             + " drops tables at every start, set outbox.schema=create instead.";
@@ -168,35 +166,6 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         }
         return Optional.of("The outbox tables have schema version " + rows.version() + "; some features need " + VERSION
                 + ". " + MIGRATE);
-    }
-
-    /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature, whose name begins the message. */
-    public static void require(Sql sql, int version, String feature) throws SQLException {
-        if (!has(sql, version)) {
-            throw new OutboxConfigurationException(needs(version, feature));
-        }
-    }
-
-    /** Whether a version's script has run. Ask each time, since tables are migrated while nodes run. */
-    public static boolean has(Sql sql, int version) throws SQLException {
-        return sql.exists("SELECT 1 FROM outbox_schema WHERE version = ?", version);
-    }
-
-    /** Says that a feature needs a version, and how to install it. */
-    public static String needs(int version, String feature) {
-        return feature + " needs schema version " + version + ". " + MIGRATE;
-    }
-
-    /**
-     * Whether the tables were in use before they got this version, so that a release from before it may still be running. A new
-     * installation runs all scripts within moments.
-     */
-    public static boolean wasUpgradedTo(Sql sql, int version) throws SQLException {
-        List<Instant> applied = sql.list(
-                row -> Objects.requireNonNull(sql.instant(row, "applied_at")),
-                "SELECT applied_at FROM outbox_schema WHERE version IN (1, ?) ORDER BY version",
-                version);
-        return applied.size() == 2 && applied.get(1).isAfter(applied.get(0).plusSeconds(60));
     }
 
     /**

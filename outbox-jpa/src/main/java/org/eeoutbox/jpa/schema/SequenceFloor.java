@@ -24,9 +24,6 @@ public enum SequenceFloor {
     /** Existing counters jump above it. */
     RESTART(-1);
 
-    /** The schema version that adds the rows. Without them both floors are 0. */
-    public static final int SCHEMA_VERSION = 3;
-
     /** On InnoDB, capture may queue behind an update that is waiting for the row. */
     private static final int TIMEOUT_SECONDS = 5;
 

@@ -54,8 +54,8 @@ public record VersionRows(int version, boolean lost, List<String> inserts) {
         if (!absent.isEmpty()) {
             inserts.add(dialect.definition(names, "INSERT INTO outbox_schema (version) VALUES ") + absent);
         }
-        if (version >= SequenceFloor.SCHEMA_VERSION && rows.stream().noneMatch(row -> row < 0)) {
-            scripts.statements(SequenceFloor.SCHEMA_VERSION).stream()
+        if (version >= SchemaFeature.SEQUENCE_FLOORS.version && rows.stream().noneMatch(row -> row < 0)) {
+            scripts.statements(SchemaFeature.SEQUENCE_FLOORS.version).stream()
                     .filter(statement -> statement.contains("(version, applied_at)"))
                     .forEach(inserts::add);
         }

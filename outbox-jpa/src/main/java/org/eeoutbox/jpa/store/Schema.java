@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * The outbox tables of one database: finds its dialect and checks, once, that the tables fit this version of the
@@ -225,10 +226,10 @@ public final class Schema {
     }
 
     /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature. */
-    public void requireVersion(int version, String feature) {
+    public void requireVersion(SchemaFeature feature, String use) {
         SqlContext tables = context();
         withConnection(dataSource, connection -> {
-            Migrations.require(tables.on(connection), version, feature);
+            feature.require(tables.on(connection), use);
             return true;
         });
     }

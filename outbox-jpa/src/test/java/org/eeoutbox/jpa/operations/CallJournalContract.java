@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.jpa.store.presence.JdbcNodeDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ abstract class CallJournalContract extends ParkingContract {
     private CallJournal emptyJournal() throws SQLException {
         tables.execute("DELETE FROM outbox_call");
         tables.execute("DELETE FROM outbox_node");
-        return parking.journal().orElseThrow();
+        return new JdbcNodeDirectory(schema.runner(ofRelay)).journal().orElseThrow();
     }
 
     @Test

@@ -1,32 +1,31 @@
 package org.eeoutbox.jpa.operations;
 
-import org.eeoutbox.jpa.store.copies.RequestRows;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
-import org.eeoutbox.OutboxEvent;
-import java.util.OptionalLong;
-import java.time.Instant;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.OutboxStore;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a claim reads about the parked queues of its events' aggregates. */
@@ -152,7 +152,8 @@ class PostgreSqlClaimedQueuesIT {
             case "blocked" -> settleCopy(copy -> failed(copy, Optional.of(Duration.ofHours(1))));
             case "quarantined" -> settleCopy(copy -> failed(copy, Optional.empty()));
             case "skipped" ->
-                settleCopy(copy -> new Outcome(List.of(), List.of(new Failed(copy, true, "kind", "error", Optional.empty(), false))));
+                settleCopy(copy -> new Outcome(
+                        List.of(), List.of(new Failed(copy, true, "kind", "error", Optional.empty(), false))));
             case "expired" -> {
                 tables.execute("UPDATE outbox_schema SET applied_at = CURRENT_TIMESTAMP WHERE version = -2");
                 tables.execute("DELETE FROM outbox_aggregate");
@@ -167,11 +168,21 @@ class PostgreSqlClaimedQueuesIT {
     private void requestCatchUp() throws SQLException {
         UUID request = UUID.randomUUID();
         OutboxEvent missed = new OutboxEvent(
-                UUID.randomUUID(), copy("a").json("{}").build(), OptionalLong.of(1), OptionalLong.of(0), Instant.EPOCH, 0, 1);
+                UUID.randomUUID(),
+                copy("a").json("{}").build(),
+                OptionalLong.of(1),
+                OptionalLong.of(0),
+                Instant.EPOCH,
+                0,
+                1);
         relay.offer(List.of(new OutboxStore.ServedConsumer("orders", "billing", true)));
         schema.runner(ofRelay).commit(sql -> {
             new RequestRows(sql, BILLING)
-                    .insert(request, missed, ReprocessRequest.ofMissed(request, missed), ReprocessRequest.CATCH_UP_FORMAT);
+                    .insert(
+                            request,
+                            missed,
+                            ReprocessRequest.ofMissed(request, missed),
+                            ReprocessRequest.CATCH_UP_FORMAT);
             return true;
         });
     }

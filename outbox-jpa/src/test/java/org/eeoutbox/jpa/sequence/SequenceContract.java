@@ -25,6 +25,7 @@ import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.OutboxOperations;
@@ -208,7 +209,7 @@ abstract class SequenceContract {
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContaining("needs schema version 3. Run 'outboxctl schema migrate'");
         assertThatThrownBy(this::sweep).hasMessageContaining("outbox.aggregate.retention needs schema version 3");
-        assertThatThrownBy(() -> producer.schema.requireVersion(3, "It"))
+        assertThatThrownBy(() -> producer.schema.requireVersion(SchemaFeature.SEQUENCE_FLOORS, "It"))
                 .hasMessageContaining("It needs schema version 3");
 
         // With outbox.schema=create, a node starts even if it may not change the tables.

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.store.copies.JdbcCallJournal;
+import org.eeoutbox.jpa.store.presence.JdbcCallJournal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

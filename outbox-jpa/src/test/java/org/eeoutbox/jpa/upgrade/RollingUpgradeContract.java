@@ -14,7 +14,7 @@ import org.eeoutbox.internal.report.DescribedConsumer.InboxUse;
 import org.eeoutbox.internal.report.DescribedConsumer.Source;
 import org.eeoutbox.internal.report.DescribedConsumer.TakenType;
 import org.eeoutbox.internal.report.NodeDirectory;
-import org.eeoutbox.jpa.store.report.JdbcNodeDirectory;
+import org.eeoutbox.jpa.store.presence.JdbcNodeDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.schema.VersionRows;
 import org.eeoutbox.jpa.store.TableNames;
@@ -30,9 +31,6 @@ final class Doctor {
     private interface Check {
         List<Finding> run() throws SQLException;
     }
-
-    /** Later versions are only advised, so that a new outboxctl does not fail a check that the same tables have passed. */
-    private static final int EXPECTED_VERSION = 7;
 
     private final Dialect dialect;
     private final Diagnostics diagnostics;
@@ -68,7 +66,7 @@ final class Doctor {
                 attempt(from(
                         2,
                         () -> diagnostics.isGranted(sql, "SELECT", "outbox_event")
-                                ? new UnreadCheck(sql, diagnostics).run(overview.get())
+                                ? new UnreadCheck(sql).run(overview.get())
                                 : List.of(Finding.skipped(
                                         "This user lacks the privilege to read events.",
                                         "Run 'outboxctl doctor' as a user with the operator role.")))));
@@ -116,10 +114,12 @@ final class Doctor {
             return List.of(Finding.warning(missingRows.get() + " Some features do not work without them.", rows.fix()));
         }
         int version = rows.version();
+        // Later versions are only advised, so that a new outboxctl does not fail a check that the same tables have
+        // passed.
         return version >= scripts.latest()
                 ? List.of()
                 : List.of(new Finding(
-                        version < EXPECTED_VERSION ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
+                        version < SchemaFeature.PAUSES.version ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
                         "The tables have schema version " + version + "; some features need " + scripts.latest() + ".",
                         "Run 'outboxctl schema migrate' as the owner of the schema." + Migrations.WITH_OWN_TOOL));
     }

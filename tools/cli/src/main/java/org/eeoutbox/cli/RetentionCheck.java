@@ -18,7 +18,7 @@ import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.retention.RetentionRule;
 import org.eeoutbox.jpa.retention.RetentionRules;
 import org.eeoutbox.jpa.retention.RuleTable;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,9 +27,6 @@ import org.jspecify.annotations.NullMarked;
 record RetentionCheck(Sql sql, Diagnostics diagnostics, TableNames names) {
 
     private static final long MANY_COUNTERS = 1_000_000;
-
-    /** The schema version from which counters can expire. */
-    private static final int COUNTERS_VERSION = 3;
 
     List<Finding> run() throws SQLException {
         if (!diagnostics.isGranted(sql, "SELECT", "outbox_inbox_sequence")) {
@@ -58,7 +55,7 @@ record RetentionCheck(Sql sql, Diagnostics diagnostics, TableNames names) {
                         "Set " + RetentionPeriods.COUNTERS_KEY + ", for example to 30d, in the applications "
                                 + distinct(keeping, RetentionRule::application)
                                 + ". If you use the roles, run the SQL from 'outboxctl schema print --roles' again."
-                                + (Migrations.wasUpgradedTo(sql, COUNTERS_VERSION)
+                                + (SchemaFeature.SEQUENCE_FLOORS.cameByUpgrade(sql)
                                         ? " No node of release 1 may be running."
                                         : "")));
     }

@@ -8,18 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
-import org.eeoutbox.jpa.dialect.Diagnostics;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.view.Cause;
 import org.eeoutbox.jpa.operations.view.OverviewQuery;
-import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds events that no relay reads. */
 @NullMarked
-record UnreadCheck(Sql sql, Diagnostics diagnostics) {
+record UnreadCheck(Sql sql) {
 
     /** Five times Kafka Connect's default interval between offset commits, which cleanup waits for. */
     private static final Duration MAX_EXTERNAL_LAG = Duration.ofMinutes(5);
@@ -44,11 +42,12 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
 
     List<Finding> run(DiagnosedOverview overview) throws SQLException {
         List<Finding> findings = new ArrayList<>();
-        Optional<Set<String>> offered = offered();
-        List<SubscriptionTable.Row> consumers = consumers();
+        ConsumerDirectory directory = new ConsumerDirectory(sql);
+        List<SubscriptionTable.Row> consumers = directory.subscriptions();
         Set<String> local = localChannels(consumers);
         for (DiagnosedOverview.Row row : overview.rows()) {
             ChannelStatus channel = row.status();
+            Liveness offered = directory.onRelays(channel.name());
             if (isPausedBrokerConsumer(channel, consumers)) {
                 findings.add(
                         new Finding(
@@ -89,25 +88,6 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
                         + "' GROUP BY channel, type ORDER BY 1, 2"
                         + sql.syntax().limit(MAX_TYPES)));
         return findings;
-    }
-
-    /** The channels of the consumers that relays have offered lately; empty if the tables cannot show that. */
-    private Optional<Set<String>> offered() throws SQLException {
-        if (!Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)
-                || !diagnostics.isGranted(sql, "SELECT", "outbox_consumer")) {
-            return Optional.empty();
-        }
-        return Optional.of(ConsumerTable.running(sql).stream()
-                .map(consumer -> Parking.channel(consumer.channel(), consumer.name()))
-                .collect(Collectors.toSet()));
-    }
-
-    private List<SubscriptionTable.Row> consumers() throws SQLException {
-        if (!Migrations.has(sql, SubscriptionTable.SCHEMA_VERSION)
-                || !diagnostics.isGranted(sql, "SELECT", "outbox_subscription")) {
-            return List.of();
-        }
-        return new SubscriptionTable(sql).all();
     }
 
     /** Whether that pause is the only finding. It stops no publishing, so it must not fail a deployment's check. */
@@ -153,7 +133,7 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return channel.state() == ChannelStatus.State.LAGGING && channel.lag().compareTo(OverviewQuery.MAX_LAG) <= 0;
     }
 
-    private static Optional<Finding> state(ChannelStatus channel, Optional<Set<String>> offered, boolean local) {
+    private static Optional<Finding> state(ChannelStatus channel, Liveness offered, boolean local) {
         String problem = about(channel.name()) + channel.reason();
         Optional<String> parked = ParkingChannel.parse(channel.name()).map(name -> consumer(name, channel, offered));
         return switch (channel.state()) {
@@ -187,9 +167,8 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
         return ParkingChannel.parse(channel).map(ParkingChannel::channel).orElse(channel);
     }
 
-    private static String findCause(ChannelStatus channel, Optional<Set<String>> offered) {
-        boolean stranded = ParkingChannel.parse(channel.name()).isPresent()
-                && offered.filter(names -> !names.contains(channel.name())).isPresent();
+    private static String findCause(ChannelStatus channel, Liveness offered) {
+        boolean stranded = ParkingChannel.parse(channel.name()).isPresent() && offered == Liveness.STOPPED;
         String find = "'outboxctl find --channel " + incoming(channel.name())
                 + ParkingChannel.parse(channel.name())
                         .map(parked -> " --consumer " + parked.consumer())
@@ -201,16 +180,16 @@ record UnreadCheck(Sql sql, Diagnostics diagnostics) {
     }
 
     /** Suspects a rename only if the consumer is known to be missing, or if its events are late and it may be. */
-    private static String consumer(ParkingChannel parked, ChannelStatus channel, Optional<Set<String>> offered) {
+    private static String consumer(ParkingChannel parked, ChannelStatus channel, Liveness offered) {
         String whose = "These events are parked for the consumer '" + parked.consumer() + "'.";
         boolean late = channel.state() != ChannelStatus.State.DEGRADED;
-        if (offered.isEmpty()) {
+        if (offered == Liveness.UNKNOWN) {
             return late ? whose + restoreConsumer(parked) : whose;
         }
-        if (offered.get().contains(channel.name())) {
+        if (offered == Liveness.RUNNING) {
             return late ? whose + " Check that its application runs, and that its calls succeed." : whose;
         }
-        return whose + " No relay has offered that consumer in the last " + ConsumerTable.VALIDITY.toMinutes()
+        return whose + " No relay has offered that consumer in the last " + Liveness.CONSUMER_VALIDITY.toMinutes()
                 + " minutes. A class of that name that now inherits its @Idempotent name takes them over,"
                 + " and logs OUTBOX-383. Otherwise they are stranded, and later events overtake them."
                 + (late || channel.quarantined().value() > 0 ? restoreConsumer(parked) : "");

@@ -29,7 +29,7 @@ import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.jpa.store.report.JdbcReportWriter;
+import org.eeoutbox.jpa.store.presence.JdbcReportWriter;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

@@ -6,10 +6,12 @@ import jakarta.enterprise.inject.Produces;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.jpa.store.presence.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.operations.Intent;
@@ -58,6 +60,11 @@ class Pause {
 
     private static void assertDone(Outcome outcome) {
         assertThat(outcome.done()).as(outcome.explanation()).isTrue();
+    }
+
+    @Produces
+    NodeDirectory nodes() {
+        return new JdbcNodeDirectory(schema.runner(schema.dataSource()));
     }
 
     @Produces

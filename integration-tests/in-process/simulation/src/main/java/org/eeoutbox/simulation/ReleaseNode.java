@@ -53,7 +53,7 @@ final class ReleaseNode {
     }
 
     UUID id() {
-        return node.delivery().orElseThrow().nodeId();
+        return node.delivery().orElseThrow().heartbeat().nodeId();
     }
 
     void call(Consumer consumer, String payload) {

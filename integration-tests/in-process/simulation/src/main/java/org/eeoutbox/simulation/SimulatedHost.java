@@ -23,7 +23,7 @@ record SimulatedHost(
         UnaryOperator<Destinations> recording,
         LongSupplier relayClock,
         LongSupplier consumerClock,
-        Duration peerLease)
+        Duration nodeListLease)
         implements Host {
 
     /** A start waits for one lease if the nodes' consumers differ. */

@@ -185,7 +185,7 @@ public final class BatchDelivery implements Batcher {
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
             // Only a single delivery parks copies for other nodes.
-            boolean owed = channel.peerCopies().mayOwe(each.route().event());
+            boolean owed = channel.copiesForOthers().mayOwe(each.route().event());
             if (recorded || owed || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
                 break; // Later events must not overtake this one.
             }
@@ -199,8 +199,8 @@ public final class BatchDelivery implements Batcher {
         }
         try {
             return parking == null
-                    || (parking.isClear(event.route(), row == null ? ofBatch : row.queues())
-                            && !parking.followsScheduled(event.route()));
+                    || (parking.order().isClear(event.route(), row == null ? ofBatch : row.queues())
+                            && !parking.order().followsScheduled(event.route()));
         } catch (RuntimeException e) {
             return false; // Single delivery repeats the check.
         }

@@ -44,7 +44,7 @@ public final class ChannelDeliveries {
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
     private final PauseCheck pauseCheck;
-    private final PeerCopies peerCopies;
+    private final CopiesForOthers copiesForOthers;
     private final LongSupplier clock;
     private final LogLimiter limiter;
 
@@ -70,7 +70,7 @@ public final class ChannelDeliveries {
         this.clock = nanoClock;
         this.limiter = new LogLimiter(nanoClock);
         this.pauseCheck = new PauseCheck(channel, routes);
-        this.peerCopies = new PeerCopies(channel, limiter);
+        this.copiesForOthers = new CopiesForOthers(channel, limiter);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
         List<Recipient> all = new ArrayList<>();
@@ -116,8 +116,8 @@ public final class ChannelDeliveries {
         return pauseCheck;
     }
 
-    public PeerCopies peerCopies() {
-        return peerCopies;
+    public CopiesForOthers copiesForOthers() {
+        return copiesForOthers;
     }
 
     /** The channel's consumers, in the order in which they are called. */
@@ -182,7 +182,7 @@ public final class ChannelDeliveries {
             }
         }
         if (takenElsewhere) {
-            return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_PEER);
+            return Map.entry(ParkedCopy.TAKEN_BY, ParkedCopy.FOR_OTHER_NODE);
         }
         return Map.entry(
                 ParkedCopy.UNKNOWN_TO,

@@ -118,7 +118,7 @@ public final class CopyDelivery extends Delivery {
                             + " take its type.");
         }
         String method = copy.message().headers().get(ParkedCopy.METHOD);
-        if (ParkedCopy.FOR_PEER.equals(method)) {
+        if (ParkedCopy.FOR_OTHER_NODE.equals(method)) {
             return consumer.channel()
                     .ownTopic()
                     .whyKept(consumer, ParkedCopy.metadata(copy.message().headers()));
@@ -175,7 +175,7 @@ public final class CopyDelivery extends Delivery {
         ConsumerProgress progress = progressOfConsumers().get(0);
         try {
             if (consumer.isPaused()
-                    || deliveries.peerCopies().isLeftToPeer(consumer, copy.event())
+                    || deliveries.copiesForOthers().isLeftToOtherNode(consumer, copy.event())
                     || !copy.isUnchanged()) {
                 return false;
             }
@@ -210,7 +210,7 @@ public final class CopyDelivery extends Delivery {
             return progress.after(CallVerdict.NotCalled.STORE_FOUND);
         }
         ConsumerParking parking = consumer.parking();
-        if (routes.hasTenants() && parking != null && parking.followsOwnQueue(route, store, row.message())) {
+        if (routes.hasTenants() && parking != null && parking.order().followsOwnQueue(route, store, row.message())) {
             return waitBecause("Earlier events of its aggregate are parked under its tenant.", progress);
         }
         if (!request
@@ -224,7 +224,7 @@ public final class CopyDelivery extends Delivery {
                 return progress.after(instead.get());
             }
         }
-        if (ParkedCopy.FOR_PEER.equals(row.message().headers().get(ParkedCopy.TAKEN_BY))) {
+        if (ParkedCopy.FOR_OTHER_NODE.equals(row.message().headers().get(ParkedCopy.TAKEN_BY))) {
             progress.markTakenElsewhere();
         }
         CallSubject subject = Recipient.subject(kindOf(copy.claimed()), route, row.id());
@@ -233,7 +233,7 @@ public final class CopyDelivery extends Delivery {
                 progress, route, subject, repeats ? Optional.of(row.id()) : Optional.empty(), supervision);
         consumer.log().recovery(progress, event, copy);
         if (progress.isDone()) {
-            deliveries.peerCopies().warnIfSkipped(consumer, row.message(), event);
+            deliveries.copiesForOthers().warnIfSkipped(consumer, row.message(), event);
         }
         return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
     }

@@ -12,10 +12,10 @@ import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
-import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.delivery.park.ParkedOrder;
 import org.eeoutbox.relay.delivery.park.RecordedFailure;
-import org.eeoutbox.relay.delivery.peers.ChannelPeers;
+import org.eeoutbox.relay.delivery.presence.ChannelNodes;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
@@ -39,7 +39,7 @@ final class EventDelivery extends Delivery {
     private volatile Routes.@Nullable Owned owned;
 
     /** What an earlier run has parked for other nodes' consumers; null if none has. */
-    private volatile ChannelPeers.@Nullable Owed parkedForPeers;
+    private volatile ChannelNodes.@Nullable Owed parkedForOthers;
 
     /** The row is null for a broker's message. The reader is asked at once, and again in each run for as long as it fails. */
     EventDelivery(ChannelDeliveries channel, Supplier<Routes.Owned> reader, @Nullable LocalRow row) {
@@ -66,8 +66,11 @@ final class EventDelivery extends Delivery {
     protected void runEnded() {
         channel.pauseCheck().ran(this);
         Routes.Owned known = owned;
-        if (row() == null && known != null && isDelivered()) {
-            channel.consumed(known.event());
+        if (known != null && isDelivered()) {
+            ConsumerObservers.quietly(() -> channel.copiesForOthers().delivered(known.event(), parkedForOthers));
+            if (row() == null) {
+                channel.consumed(known.event());
+            }
         }
     }
 
@@ -100,7 +103,7 @@ final class EventDelivery extends Delivery {
             return true;
         }
         try {
-            if (!parkForPeers(route)) {
+            if (!parkForOthers(route)) {
                 return false;
             }
         } catch (RuntimeException e) {
@@ -116,9 +119,9 @@ final class EventDelivery extends Delivery {
     }
 
     /** Parks the copies for other nodes' consumers, and returns false if an operator has removed or changed the row. */
-    private boolean parkForPeers(Route route) {
-        ChannelPeers.Owed owed = channel.peerCopies().owed(route.event());
-        if (!owed.hasCopies() || owed.equals(parkedForPeers)) {
+    private boolean parkForOthers(Route route) {
+        ChannelNodes.Owed owed = channel.copiesForOthers().owed(route.event());
+        if (!owed.hasCopies() || owed.equals(parkedForOthers)) {
             return true;
         }
         // This node may have such a consumer, and lack only the method.
@@ -130,14 +133,14 @@ final class EventDelivery extends Delivery {
             own.forEach(each ->
                     route.queues().forEach(queue -> row.queues().forget(requireNonNull(each.parking()), queue)));
         }
-        if (!channel.peerCopies().park(owed, route, original())) {
+        if (!channel.copiesForOthers().park(owed, route, original())) {
             return false;
         }
         own.forEach(each -> progressOf(each.name()).after(CallVerdict.DONE));
-        if (!owed.takers().isEmpty()) {
+        if (!owed.toProcess().isEmpty()) {
             progressOfConsumers().forEach(ConsumerProgress::markTakenElsewhere);
         }
-        parkedForPeers = owed;
+        parkedForOthers = owed;
         return true;
     }
 
@@ -178,8 +181,10 @@ final class EventDelivery extends Delivery {
             }
             // A redelivered message may precede its aggregate's parked events.
             // Diverting it would make it take effect after them.
-            boolean passes =
-                    row == null && parking != null && consumer.isPausedOrDiverted(route) && parking.hasQueue(route);
+            boolean passes = row == null
+                    && parking != null
+                    && consumer.isPausedOrDiverted(route)
+                    && parking.order().hasQueue(route);
             return call(
                     consumer,
                     progress,
@@ -225,7 +230,7 @@ final class EventDelivery extends Delivery {
     /** Postpones or parks an event whose aggregate has parked events that must come first. Null if there are none. */
     private @Nullable NextAction waitBehindParked(
             Recipient consumer, ConsumerParking parking, ConsumerProgress progress, Route route) {
-        if (parking.followsScheduled(route)) {
+        if (parking.order().followsScheduled(route)) {
             try {
                 return park(consumer, parking, progress, route, null, CallSupervision.NONE);
             } catch (OutboxMessageException unstorable) {
@@ -233,60 +238,26 @@ final class EventDelivery extends Delivery {
             }
         }
         LocalRow row = row();
-        if (row != null && row.isClaimed() && parking.isClear(route, row.queues())) {
+        if (row != null && row.isClaimed() && parking.order().isClear(route, row.queues())) {
             return null;
         }
-        for (Route.Queue queue : route.queues()) {
-            Supplier<OutboxMessage> copy = () -> copyFor(consumer, consumer.name(), route, queue);
-            CallVerdict verdict = parking.examine(route, queue, copy).orElse(null);
-            if (verdict != null) {
-                boolean blocked = verdict == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isPausedOrDiverted(route);
-                NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
-                return action.is(NextAction.Type.PARK)
-                        ? afterParking(
-                                progress,
-                                parking.park(queue.store(), marked(copy.get(), consumer, progress, route), original()))
-                        : action;
-            }
+        ParkedOrder.Ahead ahead = parking.order()
+                .find(route, routes.defaultStore(), (name, queue) -> copyFor(consumer, name, route, queue))
+                .orElse(null);
+        if (ahead == null) {
+            return null;
         }
-        for (FormerQueue former : parking.former()) {
-            NextAction action = waitBehindFormer(consumer, parking, former, progress, route);
-            if (action != null) {
-                return action;
-            }
+        boolean blocked = ahead.verdict() == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isPausedOrDiverted(route);
+        NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : ahead.verdict());
+        if (!action.is(NextAction.Type.PARK)) {
+            return action;
         }
-        return null;
-    }
-
-    /** Postpones or parks an event behind copies that were parked under a former name of the consumer. Null if none must come first. */
-    private @Nullable NextAction waitBehindFormer(
-            Recipient consumer, ConsumerParking parking, FormerQueue former, ConsumerProgress progress, Route route) {
-        former.refresh(routes.defaultStore());
-        for (Route.Queue queue : route.queues()) {
-            Supplier<OutboxMessage> copy = () -> copyFor(consumer, former.name(), route, queue);
-            CallVerdict verdict = former.next(route, queue)
-                    .flatMap(ahead -> former.parking().examine(route, queue, copy))
-                    .orElse(null);
-            if (verdict == null) {
-                continue;
-            }
-            boolean blocked = verdict == CallVerdict.NotCalled.QUEUE_DRAINS
-                    && (former.isInUse() || consumer.isPausedOrDiverted(route));
-            NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict);
-            if (!action.is(NextAction.Type.PARK)) {
-                return action;
-            }
-            if (former.isInUse()) {
-                return afterParking(progress, former.parking().park(queue.store(), copy.get(), original()));
-            }
-            LocalRow row = row();
-            if (row != null) {
-                row.queues().forget(parking, queue);
-            }
-            OutboxMessage own = copyFor(consumer, consumer.name(), route, queue);
-            return afterParking(progress, parking.park(queue.store(), own, original()));
+        if (row != null) {
+            row.queues().forget(ahead.parkIn(), ahead.queue());
         }
-        return null;
+        OutboxMessage copy = copyFor(consumer, ahead.parkAs(), route, ahead.queue());
+        copy = ahead.underFormerName() ? copy : marked(copy, consumer, progress, route);
+        return afterParking(progress, ahead.parkIn().park(ahead.queue().store(), copy, original()));
     }
 
     /**

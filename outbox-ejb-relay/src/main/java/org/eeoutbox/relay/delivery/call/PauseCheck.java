@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
+import org.eeoutbox.relay.delivery.presence.Pauses;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
@@ -25,7 +26,7 @@ public final class PauseCheck {
     /** The stores whose events were delivered on this channel, and have met no outage since. */
     private final Set<String> delivering = ConcurrentHashMap.newKeySet();
 
-    private volatile @Nullable PauseReader reader;
+    private volatile @Nullable Pauses reader;
 
     PauseCheck(ConsumerChannel channel, Routes routes) {
         this.channel = channel;
@@ -35,13 +36,13 @@ public final class PauseCheck {
     }
 
     /** Sets the reader of the pauses. Without one, as in the test kit, nothing is checked. */
-    public void use(PauseReader pauses) {
+    public void use(Pauses pauses) {
         reader = pauses;
     }
 
     /** Whether the pauses have to be read before this event's next call. Does not block. */
     public boolean isDue(Delivery event) {
-        PauseReader pauses = reader;
+        Pauses pauses = reader;
         if (pauses == null || !pauses.isInDoubt()) {
             return false;
         }
@@ -54,7 +55,7 @@ public final class PauseCheck {
      * is still unavailable, it fails with an outage. Otherwise a paused consumer could be called just as the store comes back.
      */
     boolean admits(Delivery event) {
-        PauseReader pauses = reader;
+        Pauses pauses = reader;
         if (pauses == null || !isDue(event) || pauses.catchUp() || !needsDefaultStore(event)) {
             return true;
         }
@@ -67,7 +68,7 @@ public final class PauseCheck {
      * its inbox, even if the channel's other consumers do not.
      */
     boolean admits(Delivery event, Recipient consumer) {
-        PauseReader pauses = reader;
+        Pauses pauses = reader;
         if (pauses == null
                 || !pauses.isInDoubt()
                 || !consumer.consumer().isIdempotent()

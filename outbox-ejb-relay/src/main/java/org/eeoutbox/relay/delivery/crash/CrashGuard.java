@@ -2,7 +2,7 @@ package org.eeoutbox.relay.delivery.crash;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
-import static org.eeoutbox.relay.delivery.crash.NodeRecord.attempt;
+import static org.eeoutbox.relay.delivery.presence.NodeRecord.attempt;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -25,6 +25,7 @@ import org.eeoutbox.internal.consumer.Timestamps;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.delivery.crash.ExclusiveCalls.Ticket;
+import org.eeoutbox.relay.delivery.presence.NodeRecord;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 
 /**
@@ -68,7 +69,7 @@ public final class CrashGuard {
 
     /** A guard that records nothing, for the test kit. */
     public static CrashGuard none() {
-        return new CrashGuard(new NodeRecord(Optional::empty, Set.of(), () -> 0), Call::eventId);
+        return new CrashGuard(new NodeRecord(UUID.randomUUID(), Optional::empty, Set.of(), () -> 0), Call::eventId);
     }
 
     /**

@@ -89,7 +89,7 @@ public final class FormerQueue {
         }
         try {
             boolean wasInUse = inUse;
-            inUse = store.parking().get().isOffered(consumerParking.channel());
+            inUse = consumer.channel().nodes().isOffered(consumerParking.channel());
             hasCopies.values().removeIf(found -> found || inUse || wasInUse);
             ConsumerLog state = inUse ? ConsumerLog.FORMER_NAME_IN_USE : ConsumerLog.TAKES_OVER;
             if (!logged.equals(Optional.of(state)) && hasCopies(store)) {

@@ -74,7 +74,7 @@ public final class ParkedCopy {
      * The value of {@link #METHOD} or {@link #TAKEN_BY} in a copy that a node has parked for another node's consumer. Once
      * no node has a method for it, it is treated like a new event of its type, and so may wait for another release.
      */
-    public static final String FOR_PEER = "*";
+    public static final String FOR_OTHER_NODE = "*";
 
     /**
      * The header that names another consumer that accepts the event. A copy with this header only preserves its

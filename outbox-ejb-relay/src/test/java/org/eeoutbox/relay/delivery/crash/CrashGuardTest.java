@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.delivery.crash;
 
+import org.eeoutbox.internal.report.Liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +27,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.TestLog;
+import org.eeoutbox.relay.delivery.presence.NodeRecord;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,9 @@ class CrashGuardTest {
 
         void heartbeatAfter(Duration time) {
             clock.addAndGet(time.toNanos());
-            record.refresh();
+            if (time.compareTo(Liveness.NODE_RENEWAL) >= 0) {
+                record.refresh();
+            }
         }
 
         private void statement() {

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.RetentionDialect.Runner;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * The look-up indexes of the history's partitions, from schema version 4. While a partition receives rows it has only a BRIN
@@ -20,8 +21,6 @@ import org.eeoutbox.jpa.jdbc.Sql;
  */
 record HistoryIndexes(Runner transactions) {
 
-    static final int SCHEMA_VERSION = 4;
-
     static final List<String> KEYS = List.of("id", "aggregateid text_pattern_ops, position");
 
     /** A settlement that began before the end of a partition has committed by then. */
@@ -32,7 +31,8 @@ record HistoryIndexes(Runner transactions) {
     /** No privilege, a lock timeout, and a partition that has been dropped. {@code doctor} reports what stays missing. */
     private static final Set<String> SKIPPED = Set.of("42501", "55P03", "42P01");
 
-    private static final String DEFERRED = "SELECT 1 FROM outbox_schema WHERE version = " + SCHEMA_VERSION;
+    private static final String DEFERRED =
+            "SELECT 1 FROM outbox_schema WHERE version = " + SchemaFeature.BRIN_HISTORY.version;
 
     private static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
             + " WHERE p.inhparent = to_regclass('outbox_published')";

@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
@@ -26,12 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes an audit entry in the transaction of the operation that it records. Omits the columns that older tables lack. */
 public final class Audit {
-
-    /** The schema version that has added {@code origin_id}. */
-    public static final int ORIGIN_ID_VERSION = 6;
-
-    /** The schema version that has added {@code done}, a discarded event's columns and those of a request to reprocess. */
-    static final int OUTCOME_VERSION = 7;
 
     private static final int MAX_ACTOR = 255;
     private static final int MAX_ORIGIN = 255;
@@ -71,15 +66,15 @@ public final class Audit {
         columns.put("event_id", decision.eventId());
         columns.put("detail", ReleasedSentences.detail(decision.done(), decision.detail()));
         decision.skipped().ifPresent(copy -> copy.addTo(columns));
-        if (decision.originId().isPresent() && session.hasVersion(ORIGIN_ID_VERSION)) {
+        if (decision.originId().isPresent() && session.has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
             columns.put("origin_id", decision.originId().get());
         }
-        if (decision.discarded().isPresent() && session.hasVersion(OUTCOME_VERSION)) {
+        if (decision.discarded().isPresent() && session.has(SchemaFeature.AUDIT_OUTCOMES)) {
             EventInfo event = decision.discarded().get();
             columns.put("event_type", event.type());
             ownSequence(event).ifPresent(sequence -> columns.put("event_sequence", sequence));
         }
-        if (decision.request().isPresent() && session.hasVersion(OUTCOME_VERSION)) {
+        if (decision.request().isPresent() && session.has(SchemaFeature.AUDIT_OUTCOMES)) {
             columns.put("reprocess_id", decision.request().get().id().toString());
             columns.put("reprocess_consumer", decision.request().get().consumer());
         }
@@ -143,7 +138,7 @@ public final class Audit {
                 columns.put(column, Texts.storable(session.sql(), value, MAX_ORIGIN));
             }
         }
-        if (session.hasVersion(OUTCOME_VERSION)) {
+        if (session.has(SchemaFeature.AUDIT_OUTCOMES)) {
             columns.put("done", done);
         }
         session.sql()

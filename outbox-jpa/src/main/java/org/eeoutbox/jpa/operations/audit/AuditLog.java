@@ -17,6 +17,7 @@ import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.OutboxInspection;
@@ -31,9 +32,9 @@ public record AuditLog(Session session) {
     public List<AuditRecord> read(Fragment condition, int newest) throws SQLException {
         Sql sql = session.sql();
         String select = "SELECT id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail"
-                + columns(SkippedCopy.SCHEMA_VERSION, "origin_source", "origin_sequence")
-                + columns(Audit.ORIGIN_ID_VERSION, "origin_id")
-                + columns(Audit.OUTCOME_VERSION, "done", "event_type", "event_sequence")
+                + columns(SchemaFeature.SKIPPED_COPIES, "origin_source", "origin_sequence")
+                + columns(SchemaFeature.AUDIT_ORIGIN_IDS, "origin_id")
+                + columns(SchemaFeature.AUDIT_OUTCOMES, "done", "event_type", "event_sequence")
                 + " FROM " + TABLE + " e";
         return sql.list(
                 this::map,
@@ -55,13 +56,13 @@ public record AuditLog(Session session) {
     /** The condition that an operation on an event was not rejected. */
     public String isDone() throws SQLException {
         String bySentence = ReleasedSentences.IS_DONE;
-        return session.hasVersion(Audit.OUTCOME_VERSION) ? "COALESCE(done, " + bySentence + ")" : bySentence;
+        return session.has(SchemaFeature.AUDIT_OUTCOMES) ? "COALESCE(done, " + bySentence + ")" : bySentence;
     }
 
     /** The requests to reprocess that have named an id and a consumer. Only the sentences of an earlier release's rows have those. */
     public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) throws SQLException {
         Fragment named = ReleasedSentences.isReprocessing(id, consumer);
-        if (session.hasVersion(Audit.OUTCOME_VERSION)) {
+        if (session.has(SchemaFeature.AUDIT_OUTCOMES)) {
             named = Fragment.of(
                             "reprocess_id = ? AND reprocess_consumer = ? OR reprocess_id IS NULL",
                             id.toString(),
@@ -90,7 +91,7 @@ public record AuditLog(Session session) {
 
     /** For which consumer an event's parked copy was last discarded, and by whom, as the rest of a sentence about the event. */
     public Optional<String> describeDiscardOfCopy(UUID event) throws SQLException {
-        if (!session.hasVersion(Audit.ORIGIN_ID_VERSION)) {
+        if (!session.has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
             return Optional.empty();
         }
         return lastDiscard(Fragment.of("origin_id = ? AND at >= ?", event.toString(), EventIds.earliest(event)))
@@ -101,8 +102,8 @@ public record AuditLog(Session session) {
     }
 
     /** Selects NULL for the columns that the tables do not have yet. */
-    private String columns(int version, String... names) throws SQLException {
-        String separator = session.hasVersion(version) ? ", " : ", NULL AS ";
+    private String columns(SchemaFeature feature, String... names) throws SQLException {
+        String separator = session.has(feature) ? ", " : ", NULL AS ";
         return separator + String.join(separator, names);
     }
 

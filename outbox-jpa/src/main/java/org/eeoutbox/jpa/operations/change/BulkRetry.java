@@ -12,9 +12,9 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
-import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -106,7 +106,7 @@ public final class BulkRetry {
         String text =
                 "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
                         + NOT_PARKED;
-        if (criteria.consumer().isPresent() && !session.hasVersion(DiagnosisColumns.CONSUMER_VERSION)) {
+        if (criteria.consumer().isPresent() && !session.has(SchemaFeature.FAILED_CONSUMER)) {
             return text
                     + " On this schema version a consumer matches only parked events, so select the others by their channel.";
         }

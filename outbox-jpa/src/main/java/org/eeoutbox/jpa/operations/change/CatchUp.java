@@ -24,10 +24,10 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.History;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.operations.BulkOutcome;
@@ -36,7 +36,6 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /** Stores a {@linkplain ReprocessRequest#ofMissed request} for each published event that one consumer has missed. Used for one run. */
 public final class CatchUp {
@@ -111,15 +110,19 @@ public final class CatchUp {
     }
 
     private void requireInbox(Sql sql) throws SQLException {
-        if (!Migrations.has(sql, ConsumerTraces.SCHEMA_VERSION)) {
-            throw new OutboxOperationException(Migrations.needs(ConsumerTraces.SCHEMA_VERSION, "Catching up"));
+        if (!SchemaFeature.AUDIT_OUTCOMES.isInstalled(sql)) {
+            throw new OutboxOperationException(SchemaFeature.AUDIT_OUTCOMES.neededFor("Catching up"));
         }
-        ServedConsumer served = ConsumerTable.running(sql).stream()
-                .filter(each -> each.channel().equals(channel) && each.name().equals(consumer))
-                .findFirst()
-                .orElseThrow(() -> new OutboxOperationException(
-                        "No running relay has the consumer '" + consumer + "' of the channel '" + channel
-                                + "'. Check both names, and that its application runs and publishes that channel."));
+        ConsumerDirectory.Entry served = new ConsumerDirectory(sql)
+                .runningOnRelays().stream()
+                        .filter(each ->
+                                each.channel().equals(channel) && each.name().equals(consumer))
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new OutboxOperationException(
+                                        "No running relay has the consumer '" + consumer + "' of the channel '"
+                                                + channel
+                                                + "'. Check both names, and that its application runs and publishes that channel."));
         if (!served.idempotent() || new RolloutTable(sql).hasEffectsWithoutKeys(channel, consumer)) {
             throw new OutboxOperationException("The consumer '" + consumer
                     + "' has run without @Idempotent or with a @Fallback, so the inbox does not show which events it has missed."
@@ -130,7 +133,7 @@ public final class CatchUp {
     /** Releases up to 8 are recognised by their not recording a broker's consumers in outbox_rollout. */
     private CatchUpSupport requireSafeNodes(Session session) throws SQLException {
         CatchUpSupport support = CatchUpSupport.read(session.sql(), channel, consumer);
-        boolean readsBroker = session.subscriptions().stream()
+        boolean readsBroker = session.consumers().subscriptions().stream()
                 .anyMatch(row -> row.subscription().ownChannel().equals(ownChannel)
                         && !row.subscription().local());
         if (!support.running() && readsBroker && new RolloutTable(session.sql()).lacks(channel, consumer)) {

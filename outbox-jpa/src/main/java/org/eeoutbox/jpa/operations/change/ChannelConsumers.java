@@ -1,24 +1,16 @@
 package org.eeoutbox.jpa.operations.change;
 
-import static java.util.Objects.requireNonNull;
-
 import java.sql.SQLException;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
-import org.eeoutbox.internal.consumer.Subscription;
-import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.store.OptionalTables;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.AggregateKey;
 
@@ -28,37 +20,14 @@ import org.eeoutbox.operations.AggregateKey;
  */
 public final class ChannelConsumers {
 
-    /** {@code local} is true only if the channel is known to have no broker, and therefore no subscribers elsewhere. */
-    private record Reported(String channel, String name, boolean running, boolean local) {}
+    private final List<Entry> reported;
 
-    private final List<Reported> reported;
-
-    private ChannelConsumers(List<Reported> reported) {
+    private ChannelConsumers(List<Entry> reported) {
         this.reported = reported;
     }
 
-    /** Needs both tables: only the default store has subscriptions, and nodes of release 5 report none. */
     public static ChannelConsumers read(Session session) throws SQLException {
-        List<Reported> reported = new ArrayList<>();
-        for (SubscriptionTable.Row row : session.subscriptions()) {
-            Subscription each = row.subscription();
-            reported.add(new Reported(each.channel(), each.consumer(), row.running(), each.local()));
-        }
-        if (session.hasVersion(ConsumerTable.SCHEMA_VERSION)) {
-            reported.addAll(OptionalTables.unlessDenied(session.sql(), ChannelConsumers::ofRelays, List.of()));
-        }
-        return new ChannelConsumers(reported);
-    }
-
-    private static List<Reported> ofRelays(Sql sql) throws SQLException {
-        Instant recent = sql.now().minus(ConsumerTable.VALIDITY);
-        return sql.list(
-                row -> new Reported(
-                        row.getString("channel"),
-                        row.getString("consumer"),
-                        requireNonNull(sql.instant(row, "seen_at")).isAfter(recent),
-                        /* local= */ false),
-                "SELECT channel, consumer, seen_at FROM outbox_consumer");
+        return new ChannelConsumers(session.consumers().all());
     }
 
     /** The consumers of the events that are stored on a channel. */
@@ -70,7 +39,7 @@ public final class ChannelConsumers {
         }
         // The channel's name may have been shortened.
         ParkingChannel whole = reported.stream()
-                .filter(each -> Parking.channel(each.channel(), each.name()).equals(channel))
+                .filter(each -> each.ownChannel().equals(channel))
                 .map(each -> new ParkingChannel(each.channel(), each.name()))
                 .findFirst()
                 .orElse(parked);
@@ -117,10 +86,10 @@ public final class ChannelConsumers {
             return ", which are unknown.";
         }
         Set<String> absent = new TreeSet<>(names);
-        on(channel).stream().filter(Reported::running).forEach(each -> absent.remove(each.name()));
+        on(channel).stream().filter(Entry::running).forEach(each -> absent.remove(each.name()));
         String text = ": " + quoted(names) + ".";
         if (!absent.isEmpty()) {
-            text += " No node has reported " + quoted(absent) + " in the last " + ConsumerTable.VALIDITY.toMinutes()
+            text += " No node has reported " + quoted(absent) + " in the last " + Liveness.CONSUMER_VALIDITY.toMinutes()
                     + " minutes.";
         }
         return isComplete(channel) ? text : text + " Whether the channel has other consumers is unknown.";
@@ -131,10 +100,10 @@ public final class ChannelConsumers {
     }
 
     private Set<String> names(String channel) {
-        return new TreeSet<>(on(channel).stream().map(Reported::name).toList());
+        return new TreeSet<>(on(channel).stream().map(Entry::name).toList());
     }
 
-    private List<Reported> on(String channel) {
+    private List<Entry> on(String channel) {
         return reported.stream().filter(each -> each.channel().equals(channel)).toList();
     }
 

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.Subscription;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.Migrations;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable.Row;
-import org.eeoutbox.jpa.store.report.NodeReports;
-import org.eeoutbox.jpa.store.report.ReportTable;
+import org.eeoutbox.jpa.schema.SchemaFeature;
+import org.eeoutbox.jpa.store.presence.NodeReports;
+import org.eeoutbox.jpa.store.presence.ReportTable;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable.Row;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -53,8 +53,8 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
     }
 
     private Outcome removeReports(Session session) throws SQLException {
-        if (!session.hasVersion(ReportTable.SCHEMA_VERSION)) {
-            return new Outcome(false, Migrations.needs(ReportTable.SCHEMA_VERSION, "Forgetting a consumer"));
+        if (!session.has(SchemaFeature.REPORTS)) {
+            return new Outcome(false, SchemaFeature.REPORTS.neededFor("Forgetting a consumer"));
         }
         ReportTable table = new ReportTable(session.sql());
         NodeReports reports = table.read();
@@ -76,8 +76,8 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
     }
 
     private Outcome decide(Session session, boolean paused) throws SQLException {
-        if (!session.hasVersion(SubscriptionTable.SCHEMA_VERSION)) {
-            return new Outcome(false, Migrations.needs(SubscriptionTable.SCHEMA_VERSION, "Pausing a consumer"));
+        if (!session.has(SchemaFeature.PAUSES)) {
+            return new Outcome(false, SchemaFeature.PAUSES.neededFor("Pausing a consumer"));
         }
         SubscriptionTable table = new SubscriptionTable(session.sql());
         List<Row> all = table.all();
@@ -100,8 +100,9 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 .toList();
         String idle = found.get().running()
                 ? ""
-                : " No node has reported this consumer in the last " + ConsumerTable.VALIDITY.toMinutes() + " minutes.";
-        String oldNodes = paused && Migrations.wasUpgradedTo(session.sql(), SubscriptionTable.SCHEMA_VERSION)
+                : " No node has reported this consumer in the last " + Liveness.CONSUMER_VALIDITY.toMinutes()
+                        + " minutes.";
+        String oldNodes = paused && SchemaFeature.PAUSES.cameByUpgrade(session.sql())
                 ? " Nodes of release 5 and earlier ignore the pause."
                 : "";
         String channelPaused = !paused && session.isRelayPaused(channel)

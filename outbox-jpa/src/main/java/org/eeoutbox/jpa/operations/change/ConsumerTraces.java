@@ -20,9 +20,6 @@ import org.eeoutbox.operations.EventInfo;
 /** What one consumer's parked events, the audit and the inbox show of some published events. */
 final class ConsumerTraces {
 
-    /** From this version on, the audit says whether an operation was done. */
-    static final int SCHEMA_VERSION = 7;
-
     private final Set<String> received = new HashSet<>();
     private final Set<String> discarded = new HashSet<>();
 

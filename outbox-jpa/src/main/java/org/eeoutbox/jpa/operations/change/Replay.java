@@ -17,7 +17,7 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.store.report.ReportTable;
+import org.eeoutbox.jpa.store.presence.ReportTable;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.AggregateKey;
@@ -65,7 +65,8 @@ public final class Replay {
                 "close the gaps that the replay has filled",
                 intent.dryRun(),
                 session -> new RolloutTable(session.sql()).replayed(criteria, start)
-                        + new ReportTable(session.sql()).replayed(session.reports(), criteria, start));
+                        + new ReportTable(session.sql())
+                                .replayed(session.consumers().reports(), criteria, start));
         return counts.outcome();
     }
 

@@ -16,6 +16,8 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
@@ -27,16 +29,15 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.History;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Outcome;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.eeoutbox.spi.Utf8;
 import org.jspecify.annotations.Nullable;
 
@@ -71,10 +72,10 @@ public final class Reprocess {
     /** Throws for a name that no consumer can have, and no audit row could hold. */
     static void requireValidName(String consumer) {
         if (consumer.isBlank()
-                || consumer.length() > ConsumerTable.MAX_NAME
+                || consumer.length() > DescribedConsumer.MAX_NAME
                 || consumer.indexOf('\0') >= 0
                 || !Utf8.canEncode(consumer)) {
-            throw new OutboxOperationException("The consumer's name must have 1 to " + ConsumerTable.MAX_NAME
+            throw new OutboxOperationException("The consumer's name must have 1 to " + DescribedConsumer.MAX_NAME
                     + " valid characters that are not all blank. Give the value of its @Idempotent.");
         }
     }
@@ -94,10 +95,10 @@ public final class Reprocess {
     private Decision decide() throws SQLException {
         EventInfo given = session.events().anywhere(id).map(LocatedEvent::info).orElse(null);
         try {
-            if (!Migrations.has(sql, ConsumerTable.SCHEMA_VERSION)) {
-                throw new Refusal(Migrations.needs(ConsumerTable.SCHEMA_VERSION, "Reprocessing"));
+            if (!SchemaFeature.CONSUMERS.isInstalled(sql)) {
+                throw new Refusal(SchemaFeature.CONSUMERS.neededFor("Reprocessing"));
             }
-            List<ServedConsumer> consumers = consumers();
+            List<Entry> consumers = consumers();
             EventInfo source = source(given, consumers);
             return request(source, consumerOf(source, consumers), given == null ? source : given);
         } catch (Refusal refusal) {
@@ -107,18 +108,18 @@ public final class Reprocess {
     }
 
     /** One for each channel that it reads. */
-    private List<ServedConsumer> consumers() throws SQLException, Refusal {
-        List<ServedConsumer> running = ConsumerTable.running(sql);
-        List<ServedConsumer> named =
+    private List<Entry> consumers() throws SQLException, Refusal {
+        List<Entry> running = session.consumers().runningOnRelays();
+        List<Entry> named =
                 running.stream().filter(each -> each.name().equals(name)).toList();
         if (named.isEmpty()) {
             String others = running.stream()
-                    .map(ServedConsumer::name)
+                    .map(Entry::name)
                     .distinct()
                     .limit(MAX_LISTED)
                     .collect(Collectors.joining(", "));
             throw new Refusal("No relay has offered the consumer '" + name + "' in the last "
-                    + ConsumerTable.VALIDITY.toMinutes() + " minutes" + (others.isEmpty() ? "" : ", only " + others)
+                    + Liveness.CONSUMER_VALIDITY.toMinutes() + " minutes" + (others.isEmpty() ? "" : ", only " + others)
                     + ". A relay of this release offers the typed consumers of its own channels, and all with"
                     + " on-failure=park. Check the name, that its application runs, and that roles.sql was run after"
                     + " the migration.");
@@ -127,7 +128,7 @@ public final class Reprocess {
     }
 
     /** The row to repeat: the last copy that the consumer has processed, which may have been repaired, or else the event. */
-    private EventInfo source(@Nullable EventInfo given, List<ServedConsumer> consumers) throws SQLException, Refusal {
+    private EventInfo source(@Nullable EventInfo given, List<Entry> consumers) throws SQLException, Refusal {
         if (given != null && given.state() != EventState.PUBLISHED) {
             throw new Refusal(stillThere("Event " + id, given.state() == EventState.QUARANTINED));
         }
@@ -161,7 +162,7 @@ public final class Reprocess {
     }
 
     /** A topic's incoming channel need not have the outgoing one's name. The inbox's key then shows who got the event. */
-    private ServedConsumer consumerOf(EventInfo source, List<ServedConsumer> consumers) throws Refusal {
+    private Entry consumerOf(EventInfo source, List<Entry> consumers) throws Refusal {
         String channel = source.aggregate().channel();
         return consumers.stream()
                 .filter(each -> channel.equals(each.channel()) || channel.equals(channelOf(each)))
@@ -171,11 +172,11 @@ public final class Reprocess {
                         .findFirst())
                 .orElseThrow(() -> new Refusal("Event " + id + " is on the channel '" + channel
                         + "', and the consumer '" + name + "' reads "
-                        + consumers.stream().map(ServedConsumer::channel).toList() + "."));
+                        + consumers.stream().map(Entry::channel).toList() + "."));
     }
 
     /** The locks keep other requests and erasures away, so the row is read again under them. */
-    private Decision request(EventInfo source, ServedConsumer consumer, EventInfo given) throws SQLException, Refusal {
+    private Decision request(EventInfo source, Entry consumer, EventInfo given) throws SQLException, Refusal {
         String channel = channelOf(consumer);
         if (!Copies.isCopy(source)) {
             session.lockAgainstOperators(source.aggregate().channel());
@@ -259,7 +260,7 @@ public final class Reprocess {
      * Otherwise the consumer may not take the event's type, or a broker may be about to deliver it. A copy that an operator has
      * discarded counts too, since nothing else brings that event back under {@code order=reject}.
      */
-    private void requireProcessed(ServedConsumer consumer, EventInfo source, Map<String, String> headers)
+    private void requireProcessed(Entry consumer, EventInfo source, Map<String, String> headers)
             throws SQLException, Refusal {
         if (Copies.isCopy(source)) {
             if (!headers.containsKey(ParkingChannel.METHOD) && !ReprocessRequest.isMarked(headers)) {
@@ -276,7 +277,7 @@ public final class Reprocess {
         }
     }
 
-    private boolean wasDiscarded(ServedConsumer consumer) throws SQLException {
+    private boolean wasDiscarded(Entry consumer) throws SQLException {
         return new AuditLog(session)
                 .lastDiscard(Fragment.of("origin_id = ? AND channel = ?", id.toString(), channelOf(consumer)))
                 .isPresent();
@@ -296,7 +297,7 @@ public final class Reprocess {
         }
     }
 
-    private String explanation(ServedConsumer consumer, EventInfo source, UUID request) throws SQLException {
+    private String explanation(Entry consumer, EventInfo source, UUID request) throws SQLException {
         return "The consumer '" + name + "' will process event " + id + " again " + session.soon(channelOf(consumer))
                 + ", so its effect will happen again, possibly after that of later events."
                 + (consumer.idempotent() ? "" : " It is not @Idempotent, so a crash can repeat the call.")
@@ -307,7 +308,7 @@ public final class Reprocess {
                 + (dryRun ? "" : " The request is event " + request + " and can be discarded until it runs.");
     }
 
-    private static String channelOf(ServedConsumer consumer) {
+    private static String channelOf(Entry consumer) {
         return Parking.channel(consumer.channel(), consumer.name());
     }
 }

@@ -6,7 +6,7 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.Migrations;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
@@ -54,7 +54,7 @@ public final class StoreActions {
             return state + "; nothing changed. Its events wait for the paused consumer '" + pause.consumer()
                     + "', which has to be resumed by its name.";
         }
-        List<String> paused = session.subscriptions().stream()
+        List<String> paused = session.consumers().subscriptions().stream()
                 .flatMap(row -> row.pause().stream())
                 .filter(each -> each.channel().equals(channel))
                 .map(ConsumerPause::consumer)
@@ -72,7 +72,7 @@ public final class StoreActions {
     /** Moves all sequences above those lost in a restore. Changes two rows; each counter follows at its next event. */
     public static Outcome restartSequences(Operator operator, Intent intent) {
         return operator.run("restart the sequences", intent.dryRun(), session -> {
-            Migrations.require(session.sql(), SequenceFloor.SCHEMA_VERSION, "Restarting sequences");
+            SchemaFeature.SEQUENCE_FLOORS.require(session.sql(), "Restarting sequences");
             String result = "Every aggregate continues at sequence " + SequenceFloor.restart(session.sql())
                     + ". Stored events keep their sequences.";
             Audit.write(session, "restart-sequences", intent, new Decision(/* done= */ true, result, null, null));

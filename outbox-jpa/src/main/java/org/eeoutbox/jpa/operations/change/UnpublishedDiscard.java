@@ -28,7 +28,7 @@ import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
-import org.eeoutbox.jpa.store.report.NodeReports;
+import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.state.QueueRemoval;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
@@ -225,7 +225,7 @@ public final class UnpublishedDiscard {
             notes.add("No unpublished event matches. Published events cannot be discarded.");
         }
         notes.addAll(remaining);
-        NodeReports reports = session.reports();
+        NodeReports reports = session.consumers().reports();
         for (String channel : channels) {
             if (!runsNowhere(channel, reports)
                     && !session.isRelayPaused(channel)

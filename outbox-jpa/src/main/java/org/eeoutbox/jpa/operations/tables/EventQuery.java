@@ -11,8 +11,8 @@ import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Waiting;
-import org.eeoutbox.jpa.store.state.DiagnosisColumns;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
@@ -126,7 +126,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     }
 
     private static boolean recordsConsumer(Session session, StateTable table) throws SQLException {
-        return table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
+        return table.hasFailures() && session.has(SchemaFeature.FAILED_CONSUMER);
     }
 
     /** The part of the criteria that depends on which channels hold parked events. */

@@ -12,15 +12,13 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.OptionalTables;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
-import org.eeoutbox.jpa.store.report.NodeReports;
-import org.eeoutbox.jpa.store.report.ReportTable;
+import org.eeoutbox.jpa.schema.SchemaFeature;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.spi.ShardId;
-import org.jspecify.annotations.Nullable;
 
 /** One transaction of an operator: its statements, locks and state transitions. */
 public final class Session {
@@ -38,11 +36,12 @@ public final class Session {
     private final Dialect dialect;
     private final Map<ShardId, Transitions> shards = new HashMap<>();
     private final ActionLog log = new ActionLog();
+    private final ConsumerDirectory consumers;
     private int version;
-    private @Nullable List<SubscriptionTable.Row> subscriptions;
 
     Session(Sql sql, Operator operator) {
         this.sql = sql;
+        this.consumers = new ConsumerDirectory(sql);
         this.operator = operator;
         this.dialect = operator.schema().dialect();
     }
@@ -78,13 +77,13 @@ public final class Session {
         return operator.withTenants() || TenantUse.isInSample(sql);
     }
 
-    /** Whether the tables have at least this schema version. Each transaction asks again, since they are migrated while nodes run. */
-    public boolean hasVersion(int wanted) throws SQLException {
+    /** Whether the tables have a feature. Each transaction asks again, since they are migrated while nodes run. */
+    public boolean has(SchemaFeature wanted) throws SQLException {
         if (version == 0) {
             version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
                     .orElseThrow();
         }
-        return version >= wanted;
+        return version >= wanted.version;
     }
 
     /** The caller holds the shard's lock. One instance per shard, because it limits the rows that a transaction moves. */
@@ -140,31 +139,15 @@ public final class Session {
     /** The channels that no relay claims because a running consumer is paused. */
     public Map<String, ConsumerPause> stoppedChannels() throws SQLException {
         Map<String, ConsumerPause> stopped = new HashMap<>();
-        for (SubscriptionTable.Row row : subscriptions()) {
+        for (SubscriptionTable.Row row : consumers.subscriptions()) {
             row.stoppedChannels()
                     .forEach(channel -> stopped.put(channel, row.pause().orElseThrow()));
         }
         return stopped;
     }
 
-    /**
-     * None if the tables are too old, or if the roles have not been renewed since their migration. They are read once, since a bulk
-     * operation asks for each row.
-     */
-    public List<SubscriptionTable.Row> subscriptions() throws SQLException {
-        if (subscriptions == null) {
-            subscriptions = hasVersion(SubscriptionTable.SCHEMA_VERSION)
-                    ? OptionalTables.unlessDenied(sql, any -> new SubscriptionTable(sql).all(), List.of())
-                    : List.of();
-        }
-        return subscriptions;
-    }
-
-    /** The nodes' reports; none if the tables are too old, or if the roles have not been renewed since their migration. */
-    public NodeReports reports() throws SQLException {
-        return hasVersion(ReportTable.SCHEMA_VERSION)
-                ? OptionalTables.unlessDenied(sql, any -> new ReportTable(sql).read(), NodeReports.NONE)
-                : NodeReports.NONE;
+    public ConsumerDirectory consumers() {
+        return consumers;
     }
 
     /** Whether nothing publishes the channel. A pause does not stop an external reader. */

@@ -21,7 +21,7 @@ import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.Count;
@@ -102,7 +102,7 @@ public final class AggregateQuery {
     }
 
     private void notePauses(List<AggregateView.Summary> summary) throws SQLException {
-        for (SubscriptionTable.Row row : lookup.session().subscriptions()) {
+        for (SubscriptionTable.Row row : lookup.session().consumers().subscriptions()) {
             row.pause()
                     .filter(pause ->
                             summary.stream().anyMatch(each -> each.consumer().equals(Optional.of(pause.consumer()))))

@@ -10,7 +10,7 @@ import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
-import org.eeoutbox.jpa.store.report.WrongDestination;
+import org.eeoutbox.jpa.store.presence.WrongDestination;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;

@@ -19,7 +19,7 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.store.state.DiagnosisColumns;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * One read-only transaction that looks events up by their indexes, and does without the tables that its database user may not
@@ -102,7 +102,7 @@ final class EventLookup {
     }
 
     List<LinkedRow> events(StateTable table, Fragment condition, int newest) throws SQLException {
-        boolean withConsumer = table.hasFailures() && session.hasVersion(DiagnosisColumns.CONSUMER_VERSION);
+        boolean withConsumer = table.hasFailures() && session.has(SchemaFeature.FAILED_CONSUMER);
         return read(table.tableName(), () -> session.events().linked(table, condition, newest, withConsumer));
     }
 

@@ -14,7 +14,6 @@ import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
-import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.AuditRecord;
 import org.eeoutbox.jpa.operations.tables.Copies;
@@ -23,6 +22,7 @@ import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.StateTable;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventView;
@@ -134,7 +134,7 @@ public final class EventSearch {
     private boolean hasUnlinkedActions(UUID event) throws SQLException {
         Fragment condition =
                 Fragment.of("at >= ? AND event_id IS NOT NULL AND " + Copies.MAY_BE_COPY, EventIds.earliest(event));
-        if (lookup.session().hasVersion(Audit.ORIGIN_ID_VERSION)) {
+        if (lookup.session().has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
             condition = condition.and("origin_id IS NULL");
         }
         return !lookup.audit(condition, 1).isEmpty();
@@ -167,7 +167,7 @@ public final class EventSearch {
                                 .and(Copies.of(id))));
             }
         }
-        if (lookup.session().hasVersion(Audit.ORIGIN_ID_VERSION)) {
+        if (lookup.session().has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
             found.addAll(audited(Fragment.of("origin_id = ?", id)));
         }
         if (uuid != null && found.isEmpty()) {

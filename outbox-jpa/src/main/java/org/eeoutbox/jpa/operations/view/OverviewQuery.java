@@ -29,12 +29,11 @@ import org.eeoutbox.jpa.operations.view.ChannelFacts.Counts;
 import org.eeoutbox.jpa.operations.view.ChannelFacts.Pause;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.store.OptionalTables;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
-import org.eeoutbox.jpa.store.report.NodeReports;
-import org.eeoutbox.jpa.store.report.WrongDestination;
+import org.eeoutbox.jpa.store.presence.NodeReports;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.WrongDestination;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -203,7 +202,7 @@ public record OverviewQuery(
     private List<WrongDestination> toReplay(String channel) throws SQLException {
         List<WrongDestination> found = new ArrayList<>();
         for (WrongDestination each : reports.wrongDestinations(channel)) {
-            if (each.node().isRunning(now) || OptionalTables.unlessDenied(sql, each::isInHistory, false)) {
+            if (each.node().isRunning(now) || sql.unlessDenied(each::isInHistory, false)) {
                 found.add(each);
             }
         }

@@ -22,9 +22,9 @@ import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.Reception;
-import org.eeoutbox.jpa.store.report.NodeReports;
-import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
-import org.eeoutbox.jpa.store.report.ReportedNode;
+import org.eeoutbox.jpa.store.presence.NodeReports;
+import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
+import org.eeoutbox.jpa.store.presence.ReportedNode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Suggestion;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
-import org.eeoutbox.jpa.store.report.WrongDestination;
+import org.eeoutbox.jpa.store.presence.WrongDestination;
 import org.jspecify.annotations.Nullable;
 
 /**

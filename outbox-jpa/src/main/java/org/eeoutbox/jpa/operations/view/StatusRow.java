@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.report.Reception;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable.Row;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable.Row;
 
 /**
  * A row of the status among its neighbours. A consumer's row has only its parked events, so it is empty while the consumer waits

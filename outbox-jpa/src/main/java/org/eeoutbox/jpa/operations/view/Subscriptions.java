@@ -3,15 +3,13 @@ package org.eeoutbox.jpa.operations.view;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
-import org.eeoutbox.jpa.jdbc.Fragment;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.jspecify.annotations.Nullable;
+import org.eeoutbox.internal.report.Liveness;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 
 /**
  * Finds the consumers of a channel. From schema version 6, relays register those that they can call. Otherwise only a consumer
@@ -19,41 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subscriptions {
 
-    private static final String TABLE = "outbox_consumer";
-
-    /** {@code types} has one on each line, and is null if they are unknown or the consumer takes any. */
-    private record Registered(
-            String channel,
-            String consumer,
-            boolean idempotent,
-            Instant seenAt,
-            @Nullable String types) {
-
-        boolean mayTake(String type) {
-            return types == null || ("\n" + types + "\n").contains("\n" + type + "\n");
-        }
-    }
-
     private final EventLookup lookup;
-    private final List<Registered> registered;
+    private final List<Entry> registered;
 
     Subscriptions(EventLookup lookup) throws SQLException {
         this.lookup = lookup;
-        String types = lookup.session().hasVersion(ConsumerTable.TYPES_VERSION)
-                ? "CASE WHEN types_seen_at = seen_at THEN types END"
-                : "NULL";
-        this.registered = !lookup.session().hasVersion(ConsumerTable.SCHEMA_VERSION)
-                ? List.of()
-                : lookup.list(
-                        TABLE,
-                        row -> new Registered(
-                                row.getString("channel"),
-                                row.getString("consumer"),
-                                row.getBoolean("idempotent"),
-                                Objects.requireNonNull(lookup.sql().instant(row, "seen_at")),
-                                row.getString("types")),
-                        Fragment.of(
-                                "SELECT channel, consumer, idempotent, seen_at, " + types + " AS types FROM " + TABLE));
+        this.registered = lookup.read(
+                "outbox_consumer", () -> lookup.session().consumers().ofRelays());
     }
 
     /** The consumers of some incoming channels, without those that were known to be gone at a time. */
@@ -66,13 +36,13 @@ final class Subscriptions {
                 consumers.add(consumerOf(name));
             }
         }
-        List<Registered> known = registered.stream()
+        List<Entry> known = registered.stream()
                 .filter(each -> channels.contains(each.channel()))
                 .toList();
-        known.forEach(each -> consumers.remove(each.consumer()));
+        known.forEach(each -> consumers.remove(each.name()));
         known.stream()
-                .filter(each -> each.seenAt().plus(ConsumerTable.VALIDITY).isAfter(time))
-                .forEach(each -> consumers.add(each.consumer()));
+                .filter(each -> Liveness.consumerRuns(each.seenAt(), time))
+                .forEach(each -> consumers.add(each.name()));
         return consumers;
     }
 
@@ -83,24 +53,23 @@ final class Subscriptions {
 
     /** Whether a consumer is known not to take a type from any of some incoming channels. */
     boolean ignores(String consumer, Set<String> channels, String type) {
-        List<Registered> own = registered.stream()
-                .filter(each -> each.consumer().equals(consumer) && channels.contains(each.channel()))
+        List<Entry> own = registered.stream()
+                .filter(each -> each.name().equals(consumer) && channels.contains(each.channel()))
                 .toList();
         return !own.isEmpty() && own.stream().noneMatch(each -> each.mayTake(type));
     }
 
     /** Whether a consumer is known to leave no keys. */
     boolean lacksInbox(String consumer) {
-        List<Registered> own = registered.stream()
-                .filter(each -> each.consumer().equals(consumer))
-                .toList();
-        return !own.isEmpty() && own.stream().noneMatch(Registered::idempotent);
+        List<Entry> own =
+                registered.stream().filter(each -> each.name().equals(consumer)).toList();
+        return !own.isEmpty() && own.stream().noneMatch(Entry::idempotent);
     }
 
     /** The consumer of a channel of parked copies, whose name may have been cut to length. */
     String consumerOf(String channel) throws SQLException {
         ParkingChannel parts = ParkingChannel.parse(channel).orElseThrow();
-        return Stream.concat(registered.stream().map(Registered::consumer), lookup.consumers().stream())
+        return Stream.concat(registered.stream().map(Entry::name), lookup.consumers().stream())
                 .filter(consumer -> Parking.channel(parts.channel(), consumer).equals(channel))
                 .findFirst()
                 .orElse(parts.consumer());

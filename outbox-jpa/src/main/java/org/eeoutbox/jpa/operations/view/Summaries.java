@@ -15,13 +15,11 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.QuarantineCause;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /** Groups the quarantine by cause, the consumers by channel, and the inbox by consumer. */
 public final class Summaries {
@@ -48,18 +46,11 @@ public final class Summaries {
                         + sql.syntax().limit(MAX_CAUSES));
     }
 
-    /** Only the default store has subscriptions, and nodes of release 5 report none. */
     public static Map<String, List<String>> consumersByChannel(Operator operator) {
         return EventLookup.run(operator, "list the registered consumers", lookup -> {
             Map<String, Set<String>> names = new TreeMap<>();
-            for (SubscriptionTable.Row row : lookup.session().subscriptions()) {
-                if (row.running()) {
-                    names.computeIfAbsent(row.subscription().channel(), channel -> new TreeSet<>())
-                            .add(row.subscription().consumer());
-                }
-            }
-            if (lookup.session().hasVersion(ConsumerTable.SCHEMA_VERSION)) {
-                for (ServedConsumer each : lookup.read("outbox_consumer", () -> ConsumerTable.running(lookup.sql()))) {
+            for (ConsumerDirectory.Entry each : lookup.session().consumers().all()) {
+                if (each.running()) {
                     names.computeIfAbsent(each.channel(), channel -> new TreeSet<>())
                             .add(each.name());
                 }

@@ -16,14 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import javax.sql.DataSource;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.ClaimReader.Index;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.store.Schema;
@@ -200,11 +198,7 @@ public final class JdbcBacklog implements Backlog {
      * of one.
      */
     private <T> T query(Sql.Work<T> statement) {
-        try {
-            return runner.read(statement);
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The backlog could not be read" + SqlErrors.describe(e), e);
-        }
+        return runner.read("The backlog could not be read", statement);
     }
 
     /**

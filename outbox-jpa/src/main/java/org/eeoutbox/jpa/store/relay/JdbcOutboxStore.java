@@ -32,8 +32,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.ShardNumbers;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.backlog.StrandedCopies;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
-import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
+import org.eeoutbox.jpa.store.presence.ConsumerTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.spi.OutboxStore;
@@ -213,7 +212,7 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
         } catch (SQLException e) {
             throw failed("poll for pending events", e);
         }
-        consumers.renewIfDue(runner, CatchUpSupport::renew);
+        consumers.renewIfDue(runner);
         return pending;
     }
 

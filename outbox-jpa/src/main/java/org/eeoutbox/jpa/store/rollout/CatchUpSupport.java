@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /**
@@ -79,7 +79,7 @@ public record CatchUpSupport(boolean running, Instant keysExpectedFrom) {
                     boolean sameEvents =
                             taken == null || types.isEmpty() || taken.lines().anyMatch(types::contains);
                     if (sameEvents && (name.equals(consumer.name()) || otherNames.contains(name))) {
-                        ends.add(requireNonNull(sql.instant(row, "seen_at")).plus(ConsumerTable.VALIDITY));
+                        ends.add(requireNonNull(sql.instant(row, "seen_at")).plus(Liveness.CONSUMER_VALIDITY));
                     }
                 },
                 "SELECT consumer, seen_at, CASE WHEN types_seen_at = seen_at THEN types END AS taken"

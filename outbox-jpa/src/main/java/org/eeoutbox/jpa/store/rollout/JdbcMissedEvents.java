@@ -9,15 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.Migrations;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,30 +46,28 @@ public record JdbcMissedEvents(
 
     @Override
     public @Nullable Instant announce(List<Interest> own, @Nullable Instant started, long startNanos) {
-        try {
-            if (started == null && !runner.read(sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION))) {
-                return null;
-            }
-            return runner.commit(sql -> {
-                Instant start = started != null
-                        ? started
-                        : sql.now().minusNanos(System.nanoTime() - startNanos).truncatedTo(ChronoUnit.MILLIS);
-                RolloutTable table = new RolloutTable(sql);
-                List<RolloutRow> rows = table.recent(start);
-                for (Interest each : storable(own)) {
-                    table.announce(each, remedy(each, rows, start), start);
-                }
-                table.forgetOldGaps(start);
-                return start;
-            });
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The node could not record its consumers" + SqlErrors.describe(e), e);
+        if (started == null
+                && !runner.read(
+                        "The node could not record its consumers", sql -> SchemaFeature.ROLLOUTS.isInstalled(sql))) {
+            return null;
         }
+        return runner.commit("The node could not record its consumers", sql -> {
+            Instant start = started != null
+                    ? started
+                    : sql.now().minusNanos(System.nanoTime() - startNanos).truncatedTo(ChronoUnit.MILLIS);
+            RolloutTable table = new RolloutTable(sql);
+            List<RolloutRow> rows = table.recent(start);
+            for (Interest each : storable(own)) {
+                table.announce(each, remedy(each, rows, start), start);
+            }
+            table.forgetOldGaps(start);
+            return start;
+        });
     }
 
     private static List<Interest> storable(List<Interest> own) {
         return own.stream()
-                .filter(each -> each.consumer().length() <= ConsumerTable.MAX_NAME
+                .filter(each -> each.consumer().length() <= DescribedConsumer.MAX_NAME
                         && each.events().channel().length() <= MAX_CHANNEL
                         && each.events().type().length() <= MAX_TYPE)
                 .sorted(ORDER)
@@ -116,34 +113,28 @@ public record JdbcMissedEvents(
 
     @Override
     public List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered) {
-        try {
-            List<RolloutRow> rows = runner.read(sql -> new RolloutTable(sql).recent(started));
-            if (rows.stream()
-                    .noneMatch(row -> row.isReported()
-                            || isWithdrawn(row, own)
-                            || (isExpected(row, rows, own, started)
-                                    && lastMissed(row, own, delivered).isPresent()))) {
-                return List.of();
-            }
-            return runner.commit(sql -> record(sql, rows, own, started, delivered));
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The node could not compare its consumers" + SqlErrors.describe(e), e);
+        List<RolloutRow> rows =
+                runner.read("The node could not compare its consumers", sql -> new RolloutTable(sql).recent(started));
+        if (rows.stream()
+                .noneMatch(row -> row.isReported()
+                        || isWithdrawn(row, own)
+                        || (isExpected(row, rows, own, started)
+                                && lastMissed(row, own, delivered).isPresent()))) {
+            return List.of();
         }
+        return runner.commit(
+                "The node could not compare its consumers", sql -> record(sql, rows, own, started, delivered));
     }
 
     @Override
     public void withdraw(List<Interest> own) {
-        try {
-            runner.commit(sql -> {
-                Instant expired = sql.now().minus(ConsumerTable.VALIDITY);
-                for (Interest each : storable(own)) {
-                    new RolloutTable(sql).seen(each.events(), each.consumer(), expired);
-                }
-                return true;
-            });
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The node could not record its stop" + SqlErrors.describe(e), e);
-        }
+        runner.commit("The node could not record its stop", sql -> {
+            Instant expired = sql.now().minus(Liveness.CONSUMER_VALIDITY);
+            for (Interest each : storable(own)) {
+                new RolloutTable(sql).seen(each.events(), each.consumer(), expired);
+            }
+            return true;
+        });
     }
 
     private static List<ConsumerGap> record(

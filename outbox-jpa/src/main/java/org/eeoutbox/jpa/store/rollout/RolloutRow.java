@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
-import org.eeoutbox.jpa.store.copies.ConsumerTable;
+import org.eeoutbox.internal.report.Liveness;
 import org.jspecify.annotations.Nullable;
 
 /** A row of outbox_rollout, whose columns v8.sql explains, with the database's time at which it was read. */
@@ -23,7 +23,7 @@ record RolloutRow(
     static final Duration REPORTED = Duration.ofDays(1);
 
     boolean isRunning() {
-        return seenAt.isAfter(readAt.minus(ConsumerTable.VALIDITY));
+        return Liveness.consumerRuns(seenAt, readAt);
     }
 
     boolean hasGap() {

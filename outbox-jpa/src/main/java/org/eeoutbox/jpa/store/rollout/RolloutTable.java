@@ -13,14 +13,13 @@ import org.eeoutbox.internal.consumer.MissedEvents.Events;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.store.OptionalTables;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes outbox_rollout, which records the events that new consumers miss during a rolling deployment. */
 public record RolloutTable(Sql sql) {
-    static final int SCHEMA_VERSION = 8;
 
     private static final String KEY = " WHERE channel = ? AND consumer = ? AND type = ?";
 
@@ -116,7 +115,7 @@ public record RolloutTable(Sql sql) {
      * access since the migration.
      */
     <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
-        return OptionalTables.ifUsable(sql, SCHEMA_VERSION, work, otherwise);
+        return SchemaFeature.ROLLOUTS.ifUsable(sql, work, otherwise);
     }
 
     void announce(Interest own, Remedy remedy, Instant started) throws SQLException {

@@ -12,16 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Publisher;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.spi.Backlog;
 
 /**
@@ -43,6 +41,8 @@ public final class UnservedChannels {
     /** How much two readings of the same event's due time may differ, since their statements take time. */
     private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
+    private static final String FAILURE = "The relay could not check the other channels";
+
     private final String store;
     private final SqlRunner runner;
     private final Backlog backlog;
@@ -62,19 +62,16 @@ public final class UnservedChannels {
      * org.eeoutbox.internal.tenant.Store#checkUnserved}.
      */
     public long check(Set<String> served, Duration validity) {
-        try {
-            Map<String, Boolean> valid = renew(served, validity);
-            Set<String> others = new TreeSet<>();
-            others.addAll(
-                    runner.read(sql -> sql.strings("SELECT channel FROM outbox_channel WHERE paused_since IS NULL AND "
-                            + Publisher.RELAY.condition())));
-            others.removeIf(name -> served.contains(name)
-                    || valid.getOrDefault(name, false)
-                    || ParkingChannel.parse(name).isPresent());
-            return count(others, valid.keySet());
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The relay could not check the other channels" + SqlErrors.describe(e), e);
-        }
+        Map<String, Boolean> valid = renew(served, validity);
+        Set<String> others = new TreeSet<>();
+        others.addAll(runner.read(
+                FAILURE,
+                sql -> sql.strings("SELECT channel FROM outbox_channel WHERE paused_since IS NULL AND "
+                        + Publisher.RELAY.condition())));
+        others.removeIf(name -> served.contains(name)
+                || valid.getOrDefault(name, false)
+                || ParkingChannel.parse(name).isPresent());
+        return count(others, valid.keySet());
     }
 
     private long count(Set<String> channels, Set<String> withRow) {
@@ -105,16 +102,9 @@ public final class UnservedChannels {
      * Renews this relay's rows in outbox_served, and returns for each channel there whether its row was still valid.
      * Empty if the table is missing or access is denied.
      */
-    private Map<String, Boolean> renew(Set<String> served, Duration validity) throws SQLException {
-        try {
-            return runner.commit(
-                    sql -> Migrations.has(sql, RolloutTable.SCHEMA_VERSION) ? renew(sql, served, validity) : Map.of());
-        } catch (SQLException e) {
-            if (!SqlErrors.isDenied(e)) {
-                throw e;
-            }
-            return Map.of();
-        }
+    private Map<String, Boolean> renew(Set<String> served, Duration validity) {
+        return runner.commit(
+                FAILURE, sql -> SchemaFeature.ROLLOUTS.ifUsable(sql, any -> renew(sql, served, validity), Map.of()));
     }
 
     private static Map<String, Boolean> renew(Sql sql, Set<String> served, Duration validity) throws SQLException {

@@ -12,6 +12,7 @@ import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.EventTable;
 import org.eeoutbox.jpa.store.EventTable.Row;
@@ -83,8 +84,9 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
         return !ReprocessRequest.isHeld(request.headers())
                 && sql.exists(
                         "SELECT 1 FROM outbox_quarantine WHERE id = ? AND NOT EXISTS"
-                                + " (SELECT 1 FROM outbox_schema WHERE version = 10 AND applied_at <= quarantined_at)",
-                        request.id());
+                                + " (SELECT 1 FROM outbox_schema WHERE version = ? AND applied_at <= quarantined_at)",
+                        request.id(),
+                        SchemaFeature.DESCRIPTIONS.version);
     }
 
     /** Reads both tables in one statement, so that a request which moves between them is not overlooked. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Diagnosis;
 import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -17,10 +18,6 @@ public final class DiagnosisColumns {
     public static final String STACK_TRACE = "stack_trace";
     public static final String CONSUMER = "failed_consumer";
 
-    /** The schema version that has added {@link #CONSUMER}. */
-    public static final int CONSUMER_VERSION = 7;
-
-    private static final int STACK_TRACE_VERSION = 6;
     private static final int MAX_CONSUMER = 255;
     private static final int MAX_LENGTH = 16_000;
 
@@ -38,10 +35,10 @@ public final class DiagnosisColumns {
         if (existing == null) {
             int version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
                     .orElseThrow();
-            if (version >= CONSUMER_VERSION) {
+            if (version >= SchemaFeature.FAILED_CONSUMER.version) {
                 existing = List.of(STACK_TRACE, CONSUMER);
             } else {
-                existing = version >= STACK_TRACE_VERSION ? List.of(STACK_TRACE) : List.of();
+                existing = version >= SchemaFeature.STACK_TRACES.version ? List.of(STACK_TRACE) : List.of();
             }
         }
         return existing;

@@ -19,12 +19,13 @@ import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.retention.RuleTable;
-import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
+import org.eeoutbox.jpa.store.presence.JdbcReportWriter;
+import org.eeoutbox.jpa.store.presence.ReportTable;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
-import org.eeoutbox.jpa.store.report.JdbcReportWriter;
-import org.eeoutbox.jpa.store.report.MissingConsumers;
 import org.eeoutbox.jpa.store.rollout.UnservedChannels;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Housekeeping;
@@ -76,8 +77,7 @@ public class JdbcStore implements OperatedStore {
                 settings.shards(),
                 (sql, channel) -> history || RuleTable.hasHistory(sql, channel)));
         this.backlog = new Lazy<>(() -> new JdbcBacklog(TimedSource.forRelay(relay.get()), schema, settings.shards()));
-        this.unserved = new Lazy<>(() -> new UnservedChannels(
-                name, new SqlRunner(TimedSource.forRelay(relay.get()), schema::context), backlog()));
+        this.unserved = new Lazy<>(() -> new UnservedChannels(name, relayRunner(), backlog()));
         this.housekeeping = new Lazy<>(() ->
                 new Retention(TimedSource.forRetention(relay.get()), schema, registration.get(), System::nanoTime));
         this.parking =
@@ -142,7 +142,7 @@ public class JdbcStore implements OperatedStore {
             schema.requireSame(relaySource());
         }
         if (settings.retention().counters().isPresent() && !settings.retention().countersStartLate()) {
-            schema.requireVersion(SequenceFloor.SCHEMA_VERSION, RetentionPeriods.COUNTERS_KEY);
+            schema.requireVersion(SchemaFeature.SEQUENCE_FLOORS, RetentionPeriods.COUNTERS_KEY);
         }
         registration().renew();
     }
@@ -176,12 +176,18 @@ public class JdbcStore implements OperatedStore {
 
     @Override
     public Optional<ReportWriter> newReportWriter() {
-        return Optional.of(new JdbcReportWriter(
-                new SqlRunner(TimedSource.forRelay(relaySource()), schema::context), System::nanoTime));
+        return Optional.of(new JdbcReportWriter(relayRunner(), System::nanoTime));
     }
 
     @Override
     public List<ConsumerReport> missingConsumers() {
-        return MissingConsumers.find(new SqlRunner(TimedSource.forRelay(relaySource()), schema::context));
+        return relayRunner()
+                .read(
+                        "Cannot read the nodes' reports",
+                        sql -> new ConsumerDirectory(sql.withTimeout(ReportTable.TIMEOUT_SECONDS)).missing());
+    }
+
+    SqlRunner relayRunner() {
+        return new SqlRunner(TimedSource.forRelay(relaySource()), schema::context);
     }
 }

@@ -25,14 +25,15 @@ import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.RelayStatus;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.guard.Component;
-import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.ReadEvents;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.presence.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.rollout.JdbcMissedEvents;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.ModuleExtension;
@@ -101,13 +102,16 @@ public class StoreBeans {
     static MissedEvents missedEvents(JdbcStore store, JdbcStores stores, StoreSettings settings) {
         ConfigReader config = new ConfigReader(ConfigProvider.getConfig(ApplicationLoader.of(StoreBeans.class)));
         return new JdbcMissedEvents(
-                new SqlRunner(TimedSource.forRelay(store.relaySource()), store.schema()::context),
-                !settings.retention().published().isZero(),
-                stores::hasEverListed,
-                consumer -> {
+                store.relayRunner(), !settings.retention().published().isZero(), stores::hasEverListed, consumer -> {
                     SettingValue order = config.get(Setting.INBOX_ORDER, consumer);
                     return order.is("reject") || order.is("reject-late");
                 });
+    }
+
+    @Produces
+    @Singleton
+    static NodeDirectory nodes(JdbcStore store) {
+        return new JdbcNodeDirectory(store.relayRunner());
     }
 
     @Produces

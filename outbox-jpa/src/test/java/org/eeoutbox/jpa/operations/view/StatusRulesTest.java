@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations.view;
 
-import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -26,11 +25,12 @@ import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
-import org.eeoutbox.jpa.store.copies.SubscriptionTable;
-import org.eeoutbox.jpa.store.report.NodeReports.OnNode;
-import org.eeoutbox.jpa.store.report.ReportedNode;
-import org.eeoutbox.jpa.store.report.WrongDestination;
+import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
+import org.eeoutbox.jpa.store.presence.ReportedNode;
+import org.eeoutbox.jpa.store.presence.SubscriptionTable;
+import org.eeoutbox.jpa.store.presence.WrongDestination;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerPause;
@@ -79,9 +79,9 @@ class StatusRulesTest {
             channel  | unknown-type                   | UNKNOWN_TYPE        | degraded
             channel  | wrong-store                    | WRONG_STORE         | degraded
             channel  | newer-format                   | NEWER_FORMAT        | ok
-            consumer | RetryAfterException            | REQUESTED_WAIT      | ok
+            consumer | retry-after                    | REQUESTED_WAIT      | ok
             consumer | quarantined                    | QUARANTINED         | degraded
-            consumer | RetryAfterException, quarantined | QUARANTINED       | degraded
+            consumer | retry-after, quarantined       | QUARANTINED         | degraded
             channel  | not-rolled-out                 | NOT_ROLLED_OUT      | ok
             consumer | IOException                    | RETRYING            | ok
             consumer | IOException, blocked           | RETRYING            | degraded
@@ -153,14 +153,30 @@ class StatusRulesTest {
         }
 
         private Events events(String kind) {
-            String error = kind.equals("OutboxOrderException") ? ReleasedSentences.gap(2) : "It has failed.";
-            return new Events(1, event(Optional.of(new EventInfo.Failure(1, kind, error)), kind.equals("running") ? NOW : NOW.minus(LATE)));
+            String error = kind.equals("OutboxOrderException")
+                    ? kind + ": Event 3 " + ReleasedSentences.gap(2)
+                    : "It has failed.";
+            return new Events(
+                    1,
+                    event(
+                            Optional.of(new EventInfo.Failure(1, kind, error)),
+                            kind.equals("running") ? NOW : NOW.minus(LATE)));
         }
 
         private EventInfo event(Optional<EventInfo.Failure> failure, Instant time) {
             return new EventInfo(
-                    UUID.randomUUID(), EventState.WAITING, new AggregateKey(name, "order", "1"), "placed", 1,
-                    OptionalLong.of(3), OptionalInt.of(2), time, time, Optional.empty(), failure, Optional.empty());
+                    UUID.randomUUID(),
+                    EventState.WAITING,
+                    new AggregateKey(name, "order", "1"),
+                    "placed",
+                    1,
+                    OptionalLong.of(3),
+                    OptionalInt.of(2),
+                    time,
+                    time,
+                    Optional.empty(),
+                    failure,
+                    Optional.empty());
         }
 
         private Duration lateIf(String flag) {
@@ -177,7 +193,8 @@ class StatusRulesTest {
                     new Subscription(CHANNEL, "billing", false, true),
                     true,
                     bypassed,
-                    Optional.of(new ConsumerPause(CHANNEL, "billing", NOW, "olga", "why")).filter(pause -> bypassed),
+                    Optional.of(new ConsumerPause(CHANNEL, "billing", NOW, "olga", "why"))
+                            .filter(pause -> bypassed),
                     NOW);
         }
 
@@ -195,7 +212,9 @@ class StatusRulesTest {
                     new ChannelWaits(waiting, flags.contains("many attempts") ? events("IOException") : null, null),
                     flags.contains("quarantined") ? events("IOException") : null,
                     reported(),
-                    flags.contains("wrong destination") ? List.of(new WrongDestination(CHANNEL, node(), node())) : List.of());
+                    flags.contains("wrong destination")
+                            ? List.of(new WrongDestination(CHANNEL, node(), node()))
+                            : List.of());
         }
 
         private ReportedFacts reported() {

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Idempotent;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.TypedConsumer;
@@ -100,12 +99,10 @@ public class FormerQueueTest {
         assertThat(queue.isInUse()).isTrue();
 
         clock.addAndGet(Duration.ofSeconds(5).toNanos());
-        queue.refresh(new StoreHandle("default", FormerQueueTest::unavailable, () -> false, () -> true));
+        Effects.update("ALTER TABLE outbox_consumer RENAME TO unavailable");
+        queue.refresh(tables);
+        Effects.update("ALTER TABLE unavailable RENAME TO outbox_consumer");
         assertThat(queue.isInUse()).isTrue();
-    }
-
-    private static Parking unavailable() {
-        throw new OutboxStoreException("Connection refused.");
     }
 
     private TypedConsumer billing() {

@@ -45,22 +45,45 @@ public class IdleNodeTest implements Host {
     private static final List<Rows> ROWS = List.of(
             new Rows(6, "channel, consumer, idempotent", "consumer", "orders audit TRUE", "orders billing TRUE"),
             new Rows(7, "consumer, types", "consumer", "audit changed", "billing changed"),
-            new Rows(7, "channel, consumer, is_local, parks", "subscription", "orders audit TRUE TRUE", "orders billing TRUE TRUE"),
+            new Rows(
+                    7,
+                    "channel, consumer, is_local, parks",
+                    "subscription",
+                    "orders audit TRUE TRUE",
+                    "orders billing TRUE TRUE"),
             new Rows(8, "consumers, ''", "node", "orders "),
             new Rows(8, "channel, ''", "served", "orders ", "orders@audit ", "orders@billing "),
-            new Rows(8, "channel, consumer, type, remedy", "rollout", "orders audit changed CATCH_UP", "orders billing changed CATCH_UP",
-                    "orders@audit audit * CATCH_UP", "orders@billing billing * CATCH_UP"),
-            new Rows(9, "channel, consumer, destination, reception, stopped", "report", "orders  local FALSE", "orders audit local FALSE", "orders billing local FALSE"),
-            new Rows(10, "application, channel, reader_group, shares_copies, consumer, idempotent, rejects_gaps, types", "node_consumer",
-                    "/shop orders local TRUE audit TRUE FALSE changed/", "/shop orders local TRUE billing TRUE FALSE changed/"));
+            new Rows(
+                    8,
+                    "channel, consumer, type, remedy",
+                    "rollout",
+                    "orders audit changed CATCH_UP",
+                    "orders billing changed CATCH_UP",
+                    "orders@audit audit * CATCH_UP",
+                    "orders@billing billing * CATCH_UP"),
+            new Rows(
+                    9,
+                    "channel, consumer, destination, reception, stopped",
+                    "report",
+                    "orders  local FALSE",
+                    "orders audit local FALSE",
+                    "orders billing local FALSE"),
+            new Rows(
+                    10,
+                    "application, channel, reader_group, shares_copies, consumer, idempotent, rejects_gaps, types",
+                    "node_consumer",
+                    "/shop orders local TRUE audit TRUE FALSE changed/",
+                    "/shop orders local TRUE billing TRUE FALSE changed/"));
 
     /** By schema version. */
     private static final Map<Integer, String> STATEMENTS = Map.of(
-6, "{}",
-7, "{SELECT subscription=60}",
-8, "{SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE served=1}",
-9, "{SELECT report=4, SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE report=4, UPDATE served=1}",
-10, "{SELECT node+node_consumer+subscription=60, SELECT report=4, SELECT rollout=3, SELECT served=1, UPDATE node=4, UPDATE report=4, UPDATE served=1}");
+            6, "{}",
+            7, "{SELECT subscription=60}",
+            8, "{SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE served=1}",
+            9,
+                    "{SELECT report=4, SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE report=4, UPDATE served=1}",
+            10,
+                    "{SELECT node+node_consumer+subscription=60, SELECT report=4, SELECT rollout=3, SELECT served=1, UPDATE node=4, UPDATE report=4, UPDATE served=1}");
 
     private static int version;
 
@@ -84,7 +107,9 @@ public class IdleNodeTest implements Host {
                     Deployment.of(Tables.class).change(beans, List.of()),
                     Map.of("outbox.defaults", "5", "outbox.source", "/shop", "outbox.schema", "validate"));
             Node node = Node.start(
-                    new BeanParts(container.beans().select(ChannelExtension.class).get(), container.beans()), this);
+                    new BeanParts(
+                            container.beans().select(ChannelExtension.class).get(), container.beans()),
+                    this);
             try {
                 node.startConsumers();
                 idle(node);
@@ -98,8 +123,11 @@ public class IdleNodeTest implements Host {
             }
             if (version >= 9) {
                 assertThat(Effects.strings("SELECT id FROM outbox_node")).isEmpty();
-                assertThat(Effects.strings("SELECT DISTINCT stopped FROM outbox_report")).containsExactly("TRUE");
-                assertThat(Effects.strings("SELECT channel FROM outbox_rollout WHERE seen_at < CURRENT_TIMESTAMP - INTERVAL '29' MINUTE"))
+                assertThat(Effects.strings("SELECT DISTINCT stopped FROM outbox_report"))
+                        .containsExactly("TRUE");
+                assertThat(
+                                Effects.strings(
+                                        "SELECT channel FROM outbox_rollout WHERE seen_at < CURRENT_TIMESTAMP - INTERVAL '29' MINUTE"))
                         .containsExactly("orders", "orders");
             }
         }
@@ -117,7 +145,8 @@ public class IdleNodeTest implements Host {
     }
 
     private static void assertRows() {
-        assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema")).containsExactly(Integer.toString(version));
+        assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema"))
+                .containsExactly(Integer.toString(version));
         for (Rows each : ROWS) {
             if (each.since() <= version) {
                 assertThat(Effects.strings("SELECT CONCAT_WS(' ', " + each.columns() + ") FROM outbox_" + each.table()))
@@ -131,7 +160,11 @@ public class IdleNodeTest implements Host {
         Map<String, Integer> counts = new TreeMap<>();
         for (String row : Effects.strings(
                 "SELECT CONCAT(execution_count, ' ', sql_statement) FROM information_schema.query_statistics")) {
-            String tables = TABLE.matcher(row).results().map(table -> table.group(1)).distinct().collect(Collectors.joining("+"));
+            String tables = TABLE.matcher(row)
+                    .results()
+                    .map(table -> table.group(1))
+                    .distinct()
+                    .collect(Collectors.joining("+"));
             String[] words = row.split(" ", 3);
             if (!tables.isEmpty()) {
                 counts.merge(words[1] + " " + tables, Integer.valueOf(words[0]), Integer::sum);

@@ -17,7 +17,7 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.CallJournal;
-import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
@@ -115,7 +115,7 @@ class HangingSuspectsIT {
     /** Writes the rows that the killed nodes would have left for all pending events. */
     private static void recordKills(ProductionDatabase database, Application shop) throws SQLException {
         CallJournal journal = shop.call(
-                () -> shop.beans().select(Parking.class).get().journal().orElseThrow());
+                () -> shop.beans().select(NodeDirectory.class).get().journal().orElseThrow());
         UUID killed = UUID.randomUUID();
         journal.renew(killed, Set.of("orders"));
         for (String id : database.strings("SELECT id FROM outbox_event")) {

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.relay.channel.ChannelExtension;
@@ -110,7 +110,7 @@ final class Node implements Host, AutoCloseable {
     }
 
     @Override
-    public Duration peerLease() {
+    public Duration nodeListLease() {
         return lease;
     }
 
@@ -133,7 +133,7 @@ final class Node implements Host, AutoCloseable {
 
     /** Lets a report's interval pass, and waits for the report. */
     void report() {
-        advance(NodeReport.INTERVAL);
+        advance(Liveness.NODE_RENEWAL);
         CompletableFuture.runAsync(node::report, reports).join();
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.operations.NodeSummary;
-import org.eeoutbox.internal.report.NodeReport;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -175,7 +175,7 @@ abstract class NodeReportsContract extends Releases {
         try (Connection session = database.operator.getConnection()) {
             session.setAutoCommit(false);
             Sql.verbatim(session).update("DELETE FROM outbox_report");
-            release.node().advance(NodeReport.INTERVAL);
+            release.node().advance(Liveness.NODE_RENEWAL);
             release.node().startReports();
 
             assertDelivers(release);

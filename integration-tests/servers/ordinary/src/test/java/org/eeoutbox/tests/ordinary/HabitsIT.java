@@ -93,7 +93,7 @@ class HabitsIT {
     @Test
     void onLiberty() throws IOException {
         server = OpenLiberty.in(directory)
-                .serverXml(Servers.LIBERTY.replace("servlet-6.0", "restfulWS-3.1"))
+                .serverXml(Servers.LIBERTY.replace("</featureManager>", "<feature>restfulWS-3.1</feature></featureManager>"))
                 .file("server.env", Files.writeString(directory.resolve("server.env"), variables("")))
                 .dataSource("jdbc/habits", database.url(), postgres.user(), postgres.password())
                 .deploy(war("jdbc/habits"))

@@ -7,10 +7,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.wiring.HostModule;
@@ -73,10 +71,6 @@ record OutboxTables(JdbcStores stores, HostModule host) {
                 .map(JdbcStore.class::cast)
                 .findFirst()
                 .orElseGet(stores::defaultStore);
-        try {
-            return store.schema().runner(store.relaySource()).read(query);
-        } catch (SQLException e) {
-            throw new OutboxStoreException("The test could not read the outbox's tables" + SqlErrors.describe(e), e);
-        }
+        return store.schema().runner(store.relaySource()).read("The test could not read the outbox's tables", query);
     }
 }

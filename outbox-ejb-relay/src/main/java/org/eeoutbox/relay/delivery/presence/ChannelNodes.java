@@ -1,0 +1,146 @@
+package org.eeoutbox.relay.delivery.presence;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.relay.consumer.ConsumerChannel;
+
+/**
+ * The consumers of the nodes with which this node divides one channel's events, and the rule for which of them are owed a
+ * copy. Immutable.
+ *
+ * <p>A consumer that takes an event only on another node gets a copy, unless it may be another name for a consumer that
+ * gets the event already. That is possible if the other node lacks the latter. A method that both have shows which
+ * consumer was renamed. Without one it could be any, so none gets a copy, and OUTBOX-386 reports them instead.
+ */
+public final class ChannelNodes {
+
+    /** Those of a node that is alone. */
+    public static final ChannelNodes NONE = new ChannelNodes(List.of(), List.of());
+
+    /**
+     * What the other nodes' consumers need of one event.
+     *
+     * @param toProcess those that get a copy to process
+     * @param toKeepSequence those that get a copy only so that their inbox sees no gap in the aggregate's sequence
+     * @param satisfied the names of all that miss nothing once the copies are parked
+     */
+    public record Owed(
+            List<DescribedConsumer> toProcess, List<DescribedConsumer> toKeepSequence, Set<String> satisfied) {
+
+        static final Owed NOTHING = new Owed(List.of(), List.of(), Set.of());
+
+        public boolean isTakenBy(String consumer) {
+            return has(toProcess, consumer);
+        }
+
+        public boolean hasCopies() {
+            return !toProcess.isEmpty() || !toKeepSequence.isEmpty();
+        }
+    }
+
+    private final List<DescribedConsumer> own;
+    private final List<List<DescribedConsumer>> releases;
+    private final boolean differ;
+
+    /** {@code releases} has the consumers of each other node, the newest node first. */
+    ChannelNodes(List<DescribedConsumer> own, List<List<DescribedConsumer>> releases) {
+        this.own = own;
+        this.releases = releases;
+        this.differ = releases.stream().anyMatch(other -> !coversAll(own, other) || !coversAll(other, own));
+    }
+
+    private static boolean coversAll(List<DescribedConsumer> node, List<DescribedConsumer> consumers) {
+        return consumers.stream().allMatch(wanted -> node.stream().anyMatch(each -> each.covers(wanted)));
+    }
+
+    /** Whether another node has other consumers or types, as during a release. */
+    public boolean differ() {
+        return differ;
+    }
+
+    /** This node's consumers for which the other nodes park copies that only this node can deliver. */
+    List<DescribedConsumer> onlyHere() {
+        return own.stream()
+                .filter(each -> differ && releases.stream().noneMatch(other -> coversAll(other, List.of(each))))
+                .toList();
+    }
+
+    /** Whether a consumer takes an event on another node, and not on this one. */
+    public boolean takesOnlyElsewhere(String consumer, ConsumerChannel channel, Envelope event) {
+        String type = typeOf(event, channel);
+        List<String> subtypes = Subtypes.of(event.metadata());
+        return !has(taking(own, type, subtypes), consumer)
+                && releases.stream().anyMatch(other -> has(taking(other, type, subtypes), consumer));
+    }
+
+    /** Decides which copies of an event this node has to park. Outside a release, it does not look at the event. */
+    public Owed owed(ConsumerChannel channel, Envelope event) {
+        return differ ? owed(typeOf(event, channel), Subtypes.of(event.metadata())) : Owed.NOTHING;
+    }
+
+    /** Decides for an event with this type, which may be empty, and these names of its classes. */
+    public Owed owed(String type, List<String> subtypes) {
+        List<DescribedConsumer> served = new ArrayList<>(taking(own, type, subtypes));
+        List<DescribedConsumer> toProcess = new ArrayList<>();
+        Map<String, DescribedConsumer> uninterested = new TreeMap<>();
+        releases.forEach(other -> other.forEach(each -> uninterested.putIfAbsent(each.name(), each)));
+        for (List<DescribedConsumer> other : releases) {
+            List<DescribedConsumer> interested = taking(other, type, subtypes);
+            interested.forEach(each -> uninterested.remove(each.name()));
+            List<DescribedConsumer> added = notRenamed(without(interested, served), without(served, interested));
+            served.addAll(added);
+            toProcess.addAll(added);
+        }
+        Set<String> satisfied = new HashSet<>(uninterested.keySet());
+        served.forEach(each -> satisfied.add(each.name()));
+        List<DescribedConsumer> toKeepSequence = without(uninterested.values(), own).stream()
+                .filter(ChannelNodes::checksSequences)
+                .toList();
+        return new Owed(toProcess, toKeepSequence, satisfied);
+    }
+
+    /** The relay keeps a local channel's order, so only a broker's consumer looks for gaps. */
+    private static boolean checksSequences(DescribedConsumer consumer) {
+        return consumer.inbox().idempotent() && !consumer.source().group().equals(DescribedConsumer.Source.LOCAL);
+    }
+
+    private static List<DescribedConsumer> notRenamed(List<DescribedConsumer> added, List<DescribedConsumer> removed) {
+        if (!removed.stream().allMatch(each -> sharesMethod(each, added))) {
+            return List.of();
+        }
+        return added.stream().filter(each -> !sharesMethod(each, removed)).toList();
+    }
+
+    private static boolean sharesMethod(DescribedConsumer consumer, List<DescribedConsumer> others) {
+        return others.stream().anyMatch(other -> !Collections.disjoint(other.methods(), consumer.methods()));
+    }
+
+    private static List<DescribedConsumer> taking(List<DescribedConsumer> node, String type, List<String> subtypes) {
+        return node.stream().filter(each -> each.takes(type, subtypes)).toList();
+    }
+
+    private static List<DescribedConsumer> without(Collection<DescribedConsumer> all, List<DescribedConsumer> others) {
+        return all.stream().filter(each -> !has(others, each.name())).toList();
+    }
+
+    private static boolean has(List<DescribedConsumer> consumers, String name) {
+        return consumers.stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    private static String typeOf(Envelope event, ConsumerChannel channel) {
+        try {
+            return channel.typeOf(event);
+        } catch (RuntimeException unreadable) {
+            return ""; // It then reaches every consumer, and fails there with its cause.
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package org.eeoutbox.relay.delivery.presence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.logging.Logger;
+import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.consumer.Subscription;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.NodeDescription;
+import org.eeoutbox.internal.report.NodeDirectory;
+import org.junit.jupiter.api.Test;
+
+/** When a node describes itself, and for how long it counts on another node. */
+class OtherNodesTest implements NodeDirectory {
+
+    private final NodeDescription own = new NodeDescription(UUID.randomUUID(), "shop", ChannelNodesTest.node("bill:a"));
+    private final NodeDescription other =
+            new NodeDescription(UUID.randomUUID(), "shop", ChannelNodesTest.node("bill:a mail:a"));
+    private final Set<UUID> running = new HashSet<>(Set.of(own.id(), other.id()));
+    private final Set<UUID> silent = new HashSet<>();
+    private final List<String> statements = new ArrayList<>();
+    private boolean migrated = true;
+    private boolean denied;
+    private int second;
+    private final OtherNodes nodes = new OtherNodes(
+            own,
+            () -> this,
+            Duration.ofHours(1),
+            () -> Duration.ofSeconds(second).toNanos());
+
+    private final Heartbeat heartbeat = new Heartbeat(
+            new OwnConsumers(own, List.of(), List.of()),
+            () -> this,
+            () -> null,
+            nodes,
+            new Pauses(List.of(), nodes, () -> true, waiting -> {}, (consumer, paused) -> {}),
+            () -> Duration.ofSeconds(second).toNanos());
+
+    @Override
+    public Optional<Set<String>> paused() {
+        return Optional.of(Set.of("from the old query"));
+    }
+
+    @Override
+    public void register(List<Subscription> consumers) {}
+
+    @Override
+    public Optional<CallJournal> journal() {
+        if (denied) {
+            throw new OutboxStoreException("Permission denied.");
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isOffered(String channel) {
+        throw new AssertionError("Only a former name needs this.");
+    }
+
+    @Override
+    public boolean describe(NodeDescription node) {
+        statements.add("describe at " + second);
+        return migrated;
+    }
+
+    @Override
+    public Optional<Poll> poll() {
+        return migrated ? Optional.of(new Poll(Set.of("orders@bill"), running, silent)) : Optional.empty();
+    }
+
+    @Override
+    public Map<UUID, Entry> read(Set<UUID> nodes) {
+        statements.add("read at " + second);
+        return Map.of(other.id(), new Entry(other, Instant.EPOCH));
+    }
+
+    @Override
+    public List<TypeUse> typeUses(String channel) {
+        throw new AssertionError("Only an unknown event needs this.");
+    }
+
+    @Override
+    public List<DescribedConsumer> everDescribed(String channel) {
+        throw new AssertionError("Only an unknown event needs this.");
+    }
+
+    private void beatUntil(int end) {
+        for (; second < end; second++) {
+            heartbeat.beat();
+        }
+    }
+
+    @Test
+    void descriptionsAreWrittenAndReadOnce() {
+        beatUntil(1);
+        assertThat(nodes.isExpired()).isTrue();
+
+        beatUntil(3_600);
+
+        assertThat(statements).containsExactly("describe at 0", "read at 1");
+        assertThat(nodes.isExpired()).isFalse();
+        assertThat(nodes.poll()).contains(Set.of("orders@bill"));
+    }
+
+    @Test
+    void aNodeThatIsNoLongerListedDescribesItselfAgain() {
+        beatUntil(100);
+        running.remove(own.id());
+
+        beatUntil(121);
+
+        assertThat(statements).endsWith("describe at 100", "describe at 120");
+    }
+
+    @Test
+    void withoutTheTableThePausesAreStillReadAndAMigrationIsNoticed() {
+        beatUntil(100);
+        migrated = false;
+        beatUntil(200);
+        assertThat(nodes.poll()).contains(Set.of("from the old query"));
+        assertThat(nodes.differ()).isFalse();
+
+        migrated = true;
+        beatUntil(702);
+
+        assertThat(statements).endsWith("describe at 100", "describe at 700", "read at 701");
+        assertThat(nodes.differ()).isTrue();
+    }
+
+    @Test
+    void aSilentNodeGetsNoMoreCopiesButKeepsItsOwnForAWhile() {
+        beatUntil(100);
+        fallSilent();
+
+        beatUntil(116);
+        assertThat(nodes.differ()).isFalse();
+        assertThat(nodes.runningOrStopping("orders").differ()).isTrue();
+
+        assertThat(nodes.nextVanished()).isEqualTo(other);
+        assertThat(nodes.nextVanished()).isNull();
+
+        beatUntil(117);
+        assertThat(nodes.runningOrStopping("orders").differ()).isFalse();
+    }
+
+    @Test
+    void afterAnOutageTheOtherNodesHaveAMinuteToRenewTheirRows() {
+        beatUntil(100);
+        nodes.storeFailed();
+        fallSilent();
+
+        beatUntil(160);
+        assertThat(nodes.differ()).isTrue();
+
+        beatUntil(161);
+        assertThat(nodes.differ()).isFalse();
+    }
+
+    @Test
+    void aRowThatDeliveryNeedsIsReportedOnceWhileItCannotBeWritten() {
+        Logger logger = Logger.getLogger("org.eeoutbox.consumer");
+        List<String> warnings = new ArrayList<>();
+        logger.setFilter(line -> !warnings.add(second + " " + line.getLevel() + " " + line.getMessage()));
+        try {
+            for (int end : List.of(100, 200, 300)) {
+                denied = !denied;
+                beatUntil(end);
+            }
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(warnings)
+                .satisfiesExactly(
+                        first -> assertThat(first)
+                                .startsWith("15 WARNING OUTBOX-390")
+                                .contains("outbox_node,"),
+                        next -> assertThat(next).startsWith("225 WARNING OUTBOX-390"));
+    }
+
+    private void fallSilent() {
+        running.remove(other.id());
+        silent.add(other.id());
+    }
+}

@@ -1,0 +1,114 @@
+package org.eeoutbox.jpa.store.presence;
+
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.eeoutbox.internal.consumer.CallJournal;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.Subscription;
+import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.Liveness;
+import org.eeoutbox.internal.report.NodeDescription;
+import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
+import org.eeoutbox.jpa.schema.SchemaFeature;
+
+/** Joins the nodes' descriptions in outbox_node_consumer with their heartbeats in outbox_node, and with the consumers' pauses. */
+public final class JdbcNodeDirectory implements NodeDirectory {
+
+    private static final String FAILURE = "Cannot use the list of nodes";
+
+    private final SqlRunner runner;
+    private volatile boolean hasPauses;
+
+    public JdbcNodeDirectory(SqlRunner runner) {
+        this.runner = runner;
+    }
+
+    @Override
+    public boolean describe(NodeDescription node) {
+        Sql.Work<Boolean> write = sql -> {
+            DescriptionTable table = new DescriptionTable(sql);
+            table.removeUnused();
+            table.add(node);
+            return true;
+        };
+        return runner.commit(FAILURE, sql -> SchemaFeature.DESCRIPTIONS.ifUsable(sql, write, false));
+    }
+
+    @Override
+    public Optional<Poll> poll() {
+        return runner.read(FAILURE, sql -> sql.unlessDenied(any -> Optional.of(readPoll(sql)), Optional.empty()));
+    }
+
+    private static Poll readPoll(Sql sql) throws SQLException {
+        Poll poll = new Poll(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        sql.forEach(
+                row -> {
+                    String channel = row.getString("channel");
+                    if (channel != null) {
+                        poll.paused().add(Parking.channel(channel, row.getString("consumer")));
+                    } else if (row.getInt("runs") == 1) {
+                        poll.running().add(sql.uuid(row, "id"));
+                    } else {
+                        poll.silent().add(sql.uuid(row, "id"));
+                    }
+                },
+                "SELECT id, CASE WHEN seen_at > " + sql.syntax().later() + " THEN 1 ELSE 0 END AS runs,"
+                        + " NULL AS channel, NULL AS consumer FROM outbox_node n"
+                        + " WHERE EXISTS (SELECT 1 FROM outbox_node_consumer c WHERE c.node = n.id)"
+                        + " UNION ALL SELECT NULL, 0, channel, consumer FROM outbox_subscription WHERE paused_since IS NOT NULL",
+                -Liveness.NODE_VALIDITY.toMillis());
+        return poll;
+    }
+
+    @Override
+    public Map<UUID, Entry> read(Set<UUID> nodes) {
+        return runner.read(FAILURE, sql -> new DescriptionTable(sql).read(Fragment.in("node", nodes)));
+    }
+
+    @Override
+    public List<TypeUse> typeUses(String channel) {
+        return runner.read(FAILURE, sql -> new PastReleases(sql).typeUses(channel));
+    }
+
+    @Override
+    public List<DescribedConsumer> everDescribed(String channel) {
+        return runner.read(FAILURE, sql -> new PastReleases(sql).consumersOf(channel));
+    }
+
+    @Override
+    public boolean isOffered(String channel) {
+        return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).runningOnRelays()).stream()
+                .anyMatch(each -> each.ownChannel().equals(channel));
+    }
+
+    @Override
+    public Optional<Set<String>> paused() {
+        return runner.read(FAILURE, sql -> {
+            hasPauses = hasPauses || SchemaFeature.PAUSES.isInstalled(sql);
+            return hasPauses ? Optional.of(new SubscriptionTable(sql).paused()) : Optional.empty();
+        });
+    }
+
+    @Override
+    public void register(List<Subscription> consumers) {
+        runner.commit(FAILURE, sql -> {
+            new SubscriptionTable(sql).report(consumers);
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<CallJournal> journal() {
+        return runner.read(FAILURE, SchemaFeature.CRASH_JOURNAL::isInstalled)
+                ? Optional.of(new JdbcCallJournal(runner))
+                : Optional.empty();
+    }
+}

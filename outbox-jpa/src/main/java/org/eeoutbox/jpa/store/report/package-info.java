@@ -1,5 +1,0 @@
-/** Stores the nodes' reports, and decides from them which nodes and consumers run. */
-@NullMarked
-package org.eeoutbox.jpa.store.report;
-
-import org.jspecify.annotations.NullMarked;
