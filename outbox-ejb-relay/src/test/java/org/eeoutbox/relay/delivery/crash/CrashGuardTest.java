@@ -50,6 +50,7 @@ class CrashGuardTest {
         final CrashGuard guard = new CrashGuard(record, Call::eventId);
         final AtomicInteger statements = new AtomicInteger();
         volatile boolean cut;
+        private long renewedAt = clock.get();
 
         Jvm() {
             record.refresh();
@@ -78,7 +79,8 @@ class CrashGuardTest {
 
         void heartbeatAfter(Duration time) {
             clock.addAndGet(time.toNanos());
-            if (time.compareTo(Liveness.NODE_RENEWAL) >= 0) {
+            if (clock.get() - renewedAt >= Liveness.NODE_RENEWAL.toNanos()) {
+                renewedAt = clock.get();
                 record.refresh();
             }
         }
