@@ -337,6 +337,21 @@ tests:
       - {series: 'outbox_consumer_missing{job="green", instance="d", channel="orders", consumer="mailer"}', values: '_x13 1 1 1 0x4'}
     alert_rule_test:
       - {eval_time: 15m, alertname: OutboxConsumerIsNotRunning}
+  - name: missed events are reported until they have been delivered, also if only one node knows of them
+    interval: 1m
+    input_series:
+      - {series: 'outbox_missed_events{channel="orders", instance="a"}', values: '0 1x5 0x5'}
+      - {series: 'outbox_missed_events{channel="orders", instance="b"}', values: '0x12'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: OutboxEventsWereMissed}
+      - eval_time: 4m
+        alertname: OutboxEventsWereMissed
+        exp_alerts:
+          - exp_labels: {severity: critical, channel: orders}
+            exp_annotations:
+              summary: "Consumers have missed events of orders. 'outboxctl status' says why, and how to deliver them."
+              runbook_url: "docs/operations/runbook.md#events-were-missed"
+      - {eval_time: 8m, alertname: OutboxEventsWereMissed}
   - name: different destinations are reported if they outlast a rolling move, until the wrong node stops
     interval: 1m
     input_series:

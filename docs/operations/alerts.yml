@@ -186,6 +186,13 @@ groups:
           summary: "Nodes publish {{ $labels.channel }} to different destinations. 'outboxctl nodes' names them."
           runbook_url: "docs/operations/runbook.md#nodes-publish-to-different-destinations"
       # A node usually finds a loss as it starts, so the counter's first sample may be above 0 and show no increase.
+      - alert: OutboxEventsWereMissed
+        expr: max by (channel) (outbox_missed_events) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Consumers have missed events of {{ $labels.channel }}. 'outboxctl status' says why, and how to deliver them."
+          runbook_url: "docs/operations/runbook.md#events-were-missed"
       - alert: OutboxConsumerLostRecords
         expr: >
           sum by (channel) (

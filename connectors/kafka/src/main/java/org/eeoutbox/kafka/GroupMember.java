@@ -63,7 +63,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     private final Positions positions;
     private final Surveys surveys;
     private final StatusReporter status;
-    private final GroupPartitions groupPartitions = new GroupPartitions();
+    private final GroupPartitions groupPartitions;
     private final Map<TopicPartition, Long> pausedUntil = new HashMap<>();
     private Set<TopicPartition> inDoubt = Set.of();
     private boolean subscribed;
@@ -82,6 +82,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
         this.partitions = channel.partitions();
         this.status = channel.status();
         this.state = state;
+        this.groupPartitions = new GroupPartitions(settings.hasClassicProtocol());
         this.messages = messages;
         this.wake = wake;
         this.commits = new Commits(consumer, settings, System::nanoTime);

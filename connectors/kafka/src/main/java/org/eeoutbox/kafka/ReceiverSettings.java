@@ -185,7 +185,7 @@ final class ReceiverSettings extends AttributeReader {
         // By default it takes five minutes to find a new partition, or a pattern's new topic.
         all.put("metadata.max.age.ms", "5000");
         all.put(OFFSET_RESET, group().isPresent() ? "latest" : "earliest");
-        if (text("group.protocol").orElse("classic").equalsIgnoreCase("classic")) {
+        if (hasClassicProtocol()) {
             // Partitions that stay keep their work. Clients with Kafka's default assignors can share the group.
             all.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         }
@@ -250,6 +250,10 @@ final class ReceiverSettings extends AttributeReader {
     /** Empty for a view in memory, of which each node reads all partitions. */
     Optional<String> group() {
         return text(GROUP);
+    }
+
+    boolean hasClassicProtocol() {
+        return text("group.protocol").orElse("classic").equalsIgnoreCase("classic");
     }
 
     /** Unused if there is a pattern. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupPartitionsTest {
 
-    private final GroupPartitions partitions = new GroupPartitions();
+    private GroupPartitions partitions = new GroupPartitions(/* classic= */ true);
 
     @Test
     void thereIsNoCountAroundARebalance() {
@@ -32,6 +32,16 @@ class GroupPartitionsTest {
         partitions.assigned(SECONDS.toNanos(300));
 
         assertThat(countAt(330, 12)).isEqualTo(12);
+    }
+
+    @Test
+    void withTheNewProtocolAnAddedPartitionCountsWithoutAnAssignment() {
+        partitions = new GroupPartitions(/* classic= */ false);
+        partitions.assigned(0);
+        assertThat(countAt(30, 6)).isEqualTo(6);
+
+        assertThat(countAt(200, 7)).isZero();
+        assertThat(countAt(230, 7)).isEqualTo(7);
     }
 
     private int countAt(int second, int ofTopic) {

@@ -39,6 +39,9 @@ public final class ReprocessRequest {
      */
     public static final int CATCH_UP_FORMAT = 3;
 
+    /** Ends the stored error of a parked copy that waits for such a request. The status recognises it. */
+    public static final String BEHIND_CATCH_UP = "A catch-up has yet to deliver an earlier event of its aggregate.";
+
     /**
      * The header that preserves the original event's time, sequence and previous sequence, since a request has other
      * values in those columns.

@@ -2,6 +2,7 @@ package org.eeoutbox.internal.report;
 
 import java.util.List;
 import java.util.Set;
+import org.eeoutbox.internal.consumer.Parking;
 
 /**
  * One consumer of a node, as the other nodes and the status know it.
@@ -82,5 +83,14 @@ public record DescribedConsumer(Source source, String name, InboxUse inbox, Set<
      */
     public boolean covers(DescribedConsumer other) {
         return name.equals(other.name) && types.containsAll(other.types);
+    }
+
+    /**
+     * Names the consumer's parking channel.
+     *
+     * @return such as {@code orders@billing}
+     */
+    public String ownChannel() {
+        return Parking.channel(source.channel(), name);
     }
 }

@@ -2,12 +2,13 @@ package org.eeoutbox.internal.report;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * What one run of a node consumes. It never changes, so it is written once and can be cached.
  *
  * @param id new for each run
- * @param application the same for all releases of one application
+ * @param application the name that its configuration gives it, as {@link #named} returns it; or else its deployment's name
  * @param consumers those of all channels
  */
 public record NodeDescription(UUID id, String application, List<DescribedConsumer> consumers) {
@@ -22,5 +23,55 @@ public record NodeDescription(UUID id, String application, List<DescribedConsume
         return consumers.stream()
                 .filter(each -> each.source().competesWith(source))
                 .toList();
+    }
+
+    /**
+     * Marks a configured name, so that it differs from any deployment's name. Most sources do so by themselves.
+     *
+     * @param name such as {@code outbox.source}
+     * @return what is stored
+     */
+    public static String named(String name) {
+        return name.contains("/") || name.contains(":") ? name : "name:" + name;
+    }
+
+    /**
+     * Compares two nodes' applications. Deployments' names prove nothing, since blue and green differ in them.
+     *
+     * @param other any node
+     * @return whether both have a configured name, and those differ
+     */
+    public boolean isOtherApplicationThan(NodeDescription other) {
+        return hasConfiguredName() && other.hasConfiguredName() && !hasNameOf(other);
+    }
+
+    /**
+     * Tells where the application's name is from.
+     *
+     * @return false for a deployment's name
+     */
+    public boolean hasConfiguredName() {
+        return application.equals(named(application));
+    }
+
+    /**
+     * Compares two nodes' names. Release 11 stored a configured name without its mark.
+     *
+     * @param other any node
+     * @return whether they are equal
+     */
+    public boolean hasNameOf(NodeDescription other) {
+        return named(application).equals(named(other.application));
+    }
+
+    /**
+     * Selects some consumers.
+     *
+     * @param wanted those to keep
+     * @return the same node with only those
+     */
+    public NodeDescription with(Predicate<DescribedConsumer> wanted) {
+        return new NodeDescription(
+                id, application, consumers.stream().filter(wanted).toList());
     }
 }

@@ -56,6 +56,13 @@ public interface NodeDirectory {
     Map<UUID, Entry> read(Set<UUID> nodes);
 
     /**
+     * Reads the consumers that no release of their application has removed, and no operator has forgotten.
+     *
+     * @return for each, the last node that has reported it, without its other consumers
+     */
+    List<NodeDescription> expected();
+
+    /**
      * An event type that a consumer takes, or has taken in some release.
      *
      * @param consumer the consumer's name

@@ -12,5 +12,11 @@ import java.util.UUID;
  * @param destinations for each relayed channel, {@code local} or the kind of broker with its topic or queue. Addresses are left
  *     out, since they may have credentials and may differ between sound nodes
  * @param consumers in a fixed order
+ * @param failures for each channel whose broker is unavailable, the last failure of a send
  */
-public record NodeReport(UUID id, String name, Map<String, String> destinations, List<ConsumerReport> consumers) {}
+public record NodeReport(
+        UUID id,
+        String name,
+        Map<String, String> destinations,
+        List<ConsumerReport> consumers,
+        Map<String, FailureSummary> failures) {}

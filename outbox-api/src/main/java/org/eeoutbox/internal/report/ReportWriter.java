@@ -24,6 +24,14 @@ public interface ReportWriter {
     List<Conflict> write(NodeReport report);
 
     /**
+     * Tells what the last {@link #write} has found. Any thread may ask.
+     *
+     * @param channel one that this node consumes or publishes
+     * @return whether another application shares its group, or a node has published it to a wrong destination
+     */
+    boolean hasMissedEvents(String channel);
+
+    /**
      * Records a clean stop, if a report has been written.
      *
      * @throws org.eeoutbox.OutboxStoreException if the database fails or denies it

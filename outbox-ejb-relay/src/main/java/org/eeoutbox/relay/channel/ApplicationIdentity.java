@@ -1,5 +1,6 @@
 package org.eeoutbox.relay.channel;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
@@ -16,11 +17,14 @@ final class ApplicationIdentity {
 
     private ApplicationIdentity() {}
 
-    /** Returns {@code outbox.source} if it is set, or else the deployment's name. Needs a thread of the application. */
+    /** Returns {@code outbox.source} if it is set, or Quarkus's name for the application. */
+    static Optional<String> configured(ConfigReader config) {
+        return config.text(Setting.SOURCE.key()).or(() -> config.text("quarkus.application.name"));
+    }
+
+    /** Returns that, or else the deployment's name. Needs a thread of the application. */
     static String of(ConfigReader config) {
-        return config.text(Setting.SOURCE.key())
-                .or(() -> config.text("quarkus.application.name"))
-                .orElseGet(() -> withoutVersion(deploymentName()));
+        return configured(config).orElseGet(() -> withoutVersion(deploymentName()));
     }
 
     static String withoutVersion(String name) {

@@ -80,6 +80,7 @@ public final class ConsumerWiring {
         var own = OwnConsumers.of(
                 registry(beans).channels(),
                 ApplicationIdentity.of(reader),
+                ApplicationIdentity.configured(reader).isPresent(),
                 DefaultSet.of(facts.config()).parksForOtherNodes(),
                 plan.relayed());
         var defaults = new DeliveryEngine.Defaults(

@@ -120,6 +120,11 @@ public final class ConsumerChannel {
                 .toList();
     }
 
+    /** Whether the inbox has an event for a consumer, which this release need not have. */
+    public boolean hasProcessed(String consumer, EventMetadata event, TenantScope tenant) {
+        return tenant.call(() -> context.support().hasProcessed(event, name(), consumer));
+    }
+
     /** Looks up the default store's list of nodes. */
     public NodeDirectory nodes() {
         return context.nodes().get();
@@ -222,11 +227,11 @@ public final class ConsumerChannel {
             unknown = switch (settings().unknownTypes()) {
                 case KEEP -> true;
                 case SKIP -> false;
-                case AUTO, FAIL -> !knowledge.isOwn(event);
+                case AUTO, FAIL -> !knowledge.isOwn(name(), message);
             };
         } else {
             unknown = choices.stream().anyMatch(choice -> choice.version() != 0 && choice.version() < message.version())
-                    && !knowledge.isOwn(event);
+                    && !knowledge.isOwn(name(), message);
         }
         return unknown
                 ? Optional.of("No consumer of the deployment that found it takes version " + message.version() + " of "

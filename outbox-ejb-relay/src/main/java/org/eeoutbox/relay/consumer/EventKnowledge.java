@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
@@ -59,12 +58,11 @@ final class EventKnowledge {
         }
     }
 
-    boolean isOwn(OutboxEvent event) {
-        OutboxMessage message = event.message();
+    boolean isOwn(String channel, OutboxMessage message) {
         List<String> subtypes = Subtypes.of(EventMetadata.of(Map.of(), message.headers()));
-        return support.hasFired(event.channel(), message)
+        return support.hasFired(channel, message)
                 || declared.stream()
-                        .anyMatch(each -> each.channel.equals(event.channel())
+                        .anyMatch(each -> each.channel.equals(channel)
                                 && each.type.equals(message.type())
                                 && each.version >= message.version()
                                 && (each.fired == null || each.fired.includes(subtypes)));

@@ -85,7 +85,10 @@ final class LocalChannels {
                             && !defaults.relayed().contains(own))) {
                 var consumers = new LocalDestination.Consumers(
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
-                        copy -> CopyDelivery.whyUnknown(consumer.consumer(), copy),
+                        copy -> CopyDelivery.whyUnknown(
+                                consumer.consumer(),
+                                copy,
+                                events.copiesForOthers().knowsOtherNodes()),
                         consumer::isPaused,
                         /* batches= */ false,
                         (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store)

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
 
@@ -29,6 +30,7 @@ public final class ChannelStates implements RelayListener {
         private volatile boolean lastSendFailed;
         private volatile boolean turnedAway;
         private volatile long retryAt;
+        private volatile Optional<FailureSummary> failure = Optional.empty();
     }
 
     private final Map<String, State> states = new TreeMap<>();
@@ -68,6 +70,11 @@ public final class ChannelStates implements RelayListener {
     /** Why a channel is dead; empty if it is not. An open breaker says nothing when there is nothing left to send. */
     public Optional<String> trouble(String channel) {
         return outage(channel).or(() -> silence(channel).map(time -> "no ack for " + time.toSeconds() + " s"));
+    }
+
+    /** The last failure of a send, while the channel is unavailable. */
+    public Optional<FailureSummary> failure(String channel) {
+        return outage(channel).flatMap(any -> of(channel).failure);
     }
 
     /** The troubles that failed sends have shown. */
@@ -149,6 +156,7 @@ public final class ChannelStates implements RelayListener {
     public void failed(OutboxEvent event, Throwable cause) {
         State state = of(event.channel());
         state.lastSendFailed = true;
+        state.failure = Optional.of(FailureSummary.of(cause));
         state.unanswered.decrementAndGet();
     }
 
@@ -164,6 +172,7 @@ public final class ChannelStates implements RelayListener {
 
     @Override
     public void paused(String channel, Duration delay, Throwable cause) {
+        of(channel).failure = Optional.of(FailureSummary.of(cause));
         of(channel).open = true;
     }
 

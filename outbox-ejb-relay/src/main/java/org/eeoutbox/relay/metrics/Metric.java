@@ -48,6 +48,12 @@ public enum Metric {
             "outbox.destination.conflicts",
             "Running nodes that publish the channel to another destination than this node",
             "channel"),
+    /** From the nodes' reports and their record of rolling releases. */
+    MISSED(
+            Kind.GAUGE,
+            "outbox.missed.events",
+            "1 while consumers are known to have missed events of the channel",
+            "channel"),
     /** Set by the adaptive throttle. */
     THROTTLE_LIMIT(
             Kind.GAUGE,

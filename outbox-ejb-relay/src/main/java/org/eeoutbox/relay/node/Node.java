@@ -87,7 +87,11 @@ public final class Node {
         Optional<Stores> tables = publishing.isPresent() || delivery.isPresent() ? parts.stores() : Optional.empty();
         reporter = new NodeReporter(
                 () -> tables.flatMap(all -> all.defaultStore().newReportWriter()),
-                new ReportSource(plan, delivery.orElse(null), receivers),
+                new ReportSource(
+                        plan,
+                        delivery.orElse(null),
+                        receivers,
+                        publishing.map(each -> each.figures().states())),
                 host::nanoTime);
         Supplier<List<ConsumerReport>> missing =
                 () -> tables.map(all -> all.defaultStore().missingConsumers()).orElse(List.of());

@@ -14,6 +14,7 @@ import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
+import org.eeoutbox.relay.delivery.presence.MissedEventsMonitor;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.relay.metrics.ConsumerMetrics;
@@ -87,6 +88,23 @@ final class NodeMetrics {
             channels.stream()
                     .filter(name -> ParkingChannel.parse(name).isEmpty())
                     .forEach(name -> metrics.meter.gauge(Metric.CONFLICTS, () -> reporter.conflictsOf(name), name));
+            Set<String> all = new TreeSet<>(
+                    delivery.map(engine -> engine.consumers().keySet()).orElse(Set.of()));
+            channels.stream()
+                    .filter(name -> ParkingChannel.parse(name).isEmpty())
+                    .forEach(all::add);
+            Optional<MissedEventsMonitor> monitor =
+                    delivery.map(engine -> engine.heartbeat().missedEvents());
+            for (String name : all) {
+                metrics.meter.gauge(
+                        Metric.MISSED,
+                        () -> reporter.hasMissedEvents(name)
+                                        || monitor.filter(each -> each.hasGap(name))
+                                                .isPresent()
+                                ? 1
+                                : 0,
+                        name);
+            }
             metrics.exportStores(stores);
             delivery.ifPresent(metrics::exportCalls);
             metrics.exportInboxes();

@@ -48,8 +48,9 @@ final class NodeReporter {
         }
         try {
             NodeReport report = source.get();
-            List<?> urgent =
-                    report.consumers().stream().map(NodeReporter::urgentFactsOf).toList();
+            List<?> urgent = List.of(
+                    report.failures().keySet(),
+                    report.consumers().stream().map(NodeReporter::urgentFactsOf).toList());
             long now = clock.getAsLong();
             if (!stopped && (now - dueAt >= 0 || !urgent.equals(urgentFacts))) {
                 dueAt = now + Liveness.NODE_RENEWAL.toNanos();
@@ -93,6 +94,10 @@ final class NodeReporter {
         return (double) conflicts.stream()
                 .filter(each -> each.channel().equals(channel))
                 .count();
+    }
+
+    boolean hasMissedEvents(String channel) {
+        return writer.filter(open -> open.hasMissedEvents(channel)).isPresent();
     }
 
     /** Records a clean stop, after which nothing is written. */

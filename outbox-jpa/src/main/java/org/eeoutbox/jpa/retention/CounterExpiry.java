@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class CounterExpiry {
+
+    private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
+    private static final Duration NOTICE = Duration.ofDays(14);
 
     /** Small, because capture waits for the counters that a step has locked. */
     private static final int PAGE = 100;
@@ -67,6 +71,7 @@ final class CounterExpiry {
     private final LongSupplier nanoClock;
     private @Nullable Counter last;
     private boolean floorRaised;
+    private boolean warned;
     private long nextPass;
 
     CounterExpiry(Schema schema, Duration period, boolean startsLate, LongSupplier nanoClock) {
@@ -109,8 +114,20 @@ final class CounterExpiry {
         String old = "SELECT 1 FROM outbox_schema WHERE version > 0 AND applied_at < ?";
         String count = "SELECT COUNT(*) FROM (SELECT channel FROM outbox_aggregate"
                 + sql.syntax().limit(MANY_COUNTERS) + ") c";
-        return sql.exists(old, rules.now().minus(period))
-                || sql.list(row -> row.getInt(1), count).contains(MANY_COUNTERS);
+        int counters = sql.list(row -> row.getInt(1), count).get(0);
+        if (counters == MANY_COUNTERS || sql.exists(old, rules.now().minus(period))) {
+            return true;
+        }
+        if (!warned
+                && (counters > MANY_COUNTERS / 2
+                        || sql.exists(old, rules.now().minus(period).plus(NOTICE)))) {
+            warned = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "OUTBOX-137 Idle sequence counters begin to expire within two weeks, or at 100,000 aggregates. New aggregates then"
+                            + " start above 10^15. Check that all consumers store sequences in 64 bits, or set outbox.aggregate.retention=off.");
+        }
+        return false;
     }
 
     private boolean visitCounters(Sql sql, RetentionRules rules) throws SQLException {
@@ -120,6 +137,11 @@ final class CounterExpiry {
         // Once a pass, so that the floor stays behind the clock, and without counter locks, which could deadlock.
         if (highest > floor && !floorRaised) {
             SequenceFloor.raiseStart(sql, highest);
+            if (floor == 0) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "OUTBOX-138 Idle sequence counters expire from now on, so new aggregates start above 10^15.");
+            }
             floorRaised = true;
             return true;
         }

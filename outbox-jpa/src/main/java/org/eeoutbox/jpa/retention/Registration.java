@@ -162,7 +162,11 @@ public final class Registration {
     void report(RetentionRules rules) {
         List<RetentionRule> own = application.rules(rules.now());
         for (RetentionRule rule : rules.all()) {
+            // Older defaults keep all counters, and nobody has asked this application to remove any.
+            boolean byDefault =
+                    rule.kind() == Kind.COUNTERS && application.periods().countersStartLate();
             if (rule.kind() != Kind.ARCHIVE
+                    && !byDefault
                     && own.stream()
                             .anyMatch(mine -> RetentionRules.isSame(mine, rule) && mine.millis() < rule.millis())) {
                 warnOnce(

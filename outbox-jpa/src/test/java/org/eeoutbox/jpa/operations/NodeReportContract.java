@@ -94,7 +94,7 @@ abstract class NodeReportContract extends CallJournalContract {
 
     @Test
     void anUnchangedReportOfAHundredChannelsTakesTwoStatements() throws SQLException {
-        NodeReport report = new NodeReport(UUID.randomUUID(), "1@a", new HashMap<>(), new ArrayList<>());
+        NodeReport report = new NodeReport(UUID.randomUUID(), "1@a", new HashMap<>(), new ArrayList<>(), Map.of());
         for (int i = 0; i < 100; i++) {
             report.destinations().put("channel-" + i, "local");
             report.consumers().add(new ConsumerReport("channel-" + i, "billing", Intake.LOCAL, Calls.NONE, null));
@@ -225,6 +225,27 @@ abstract class NodeReportContract extends CallJournalContract {
                 .contains("4 of the 6 partitions of channel 'orders'");
     }
 
+    @Test
+    void anotherApplicationWithAnotherNameForTheChannelIsSomebodyElse() throws SQLException {
+        member("shop", "billing", new PartitionShare(3, 6));
+        member("/crm", "sales", "shop", "crm", new PartitionShare(3, 6));
+
+        assertThat(reports().foreignPartitions(BILLING)).contains(new PartitionShare(3, 6));
+        assertThat(reports().foreignPartitions("sales@crm")).contains(new PartitionShare(3, 6));
+    }
+
+    @Test
+    void aSilentNodeThatMayHoldTheOtherPartitionsIsRemembered() throws SQLException {
+        member("shop", "billing", new PartitionShare(3, 6));
+        tables.execute(LONG_AGO + ", node_name = 'silent'");
+        tables.execute("DELETE FROM outbox_node");
+        ReportWriter writer = member("shop", "billing", new PartitionShare(3, 6));
+
+        assertThat(reports().silentMember(BILLING).map(node -> node.report().name()))
+                .contains("silent");
+        assertThat(writer.hasMissedEvents("orders")).isTrue();
+    }
+
     private void assertNoAlarmBeside(String node, ReportWriter writer) throws SQLException {
         assertThat(reports().foreignPartitions(BILLING)).as(node).isEmpty();
         writer.stopped();
@@ -236,13 +257,18 @@ abstract class NodeReportContract extends CallJournalContract {
     }
 
     private ReportWriter member(String group, String consumer, PartitionShare share) {
+        return member("/shop", "orders", group, consumer, share);
+    }
+
+    private ReportWriter member(
+            String application, String channel, String group, String consumer, PartitionShare share) {
         Intake intake = new Intake(Reception.RECEIVING, 0L, Duration.ZERO, Duration.ZERO, share);
         NodeReport report =
-                report("1@a", "kafka:orders", new ConsumerReport("orders", consumer, intake, Calls.NONE, null));
+                report("1@a", "kafka:orders", new ConsumerReport(channel, consumer, intake, Calls.NONE, null));
         var described = new DescribedConsumer(
-                new Source("orders", group, true), consumer, new InboxUse(true, false), Set.of(), Set.of());
+                new Source(channel, group, true), consumer, new InboxUse(true, false), Set.of(), Set.of());
         new JdbcNodeDirectory(schema.runner(ofRelay))
-                .describe(new NodeDescription(report.id(), "/shop", List.of(described)));
+                .describe(new NodeDescription(report.id(), application, List.of(described)));
         ReportWriter writer = writer();
         writer.write(report);
         return writer;
@@ -260,7 +286,7 @@ abstract class NodeReportContract extends CallJournalContract {
     }
 
     private static NodeReport report(String name, String destination, ConsumerReport... consumers) {
-        return new NodeReport(UUID.randomUUID(), name, Map.of("orders", destination), List.of(consumers));
+        return new NodeReport(UUID.randomUUID(), name, Map.of("orders", destination), List.of(consumers), Map.of());
     }
 
     private static ConsumerReport consumer(String name) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,35 @@ class RegistrationTest {
         assertThat(logOf(new SQLTransientConnectionException("No connection")))
                 .containsExactly("OUTBOX-125 Cannot record this application's retention settings: No connection."
                         + " They will be recorded when the database is available again.");
+    }
+
+    @Test
+    void olderDefaultsThatKeepCountersAreReportedOnlyIfThisApplicationHasSetAPeriod() {
+        assertThat(reportBesideOlderDefaults(/* byDefault= */ true)).isEmpty();
+        assertThat(reportBesideOlderDefaults(/* byDefault= */ false))
+                .singleElement()
+                .asString()
+                .contains("OUTBOX-123");
+    }
+
+    private static List<String> reportBesideOlderDefaults(boolean byDefault) {
+        Duration day = Duration.ofDays(1);
+        var older = new Application("blue", Set.of("orders"), new RetentionPeriods(day, day, day), List.of(), "", true);
+        var periods = new RetentionPeriods(day, day, day, Optional.of(day), byDefault);
+        var own = new Application("green", Set.of("orders"), periods, List.of(), "", true);
+        List<String> lines = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.retention");
+        logger.setFilter(entry -> !lines.add(entry.getMessage()));
+        try {
+            new Registration(
+                            own,
+                            Optional.empty(),
+                            new Schema(new JdbcDataSource(), Schema.Mode.CREATE, TableNames.DEFAULT))
+                    .report(new RetentionRules(older.rules(Instant.EPOCH), Instant.EPOCH));
+        } finally {
+            logger.setFilter(null);
+        }
+        return lines;
     }
 
     @Test

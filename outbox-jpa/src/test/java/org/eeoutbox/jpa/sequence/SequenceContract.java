@@ -8,6 +8,7 @@ import static org.eeoutbox.jpa.sequence.Producer.INTENT;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
@@ -238,6 +240,30 @@ abstract class SequenceContract {
         expire();
         assertThat(ids("outbox_aggregate")).isEmpty();
         consumer.accepts(1, producer.publish("a"));
+    }
+
+    @Test
+    void theJumpIsAnnouncedTwoWeeksBeforeAndLogged() throws SQLException {
+        List<String> log = new ArrayList<>();
+        Logger logger = Logger.getLogger("org.eeoutbox.retention");
+        logger.setFilter(
+                line -> !log.add(line.getLevel() + " " + line.getMessage().substring(0, 10)));
+        try {
+            startLate();
+            producer.publish("a");
+            for (int daysLeft : List.of(15, 13, 12, -1, -2)) {
+                ageTables(PERIOD.minusDays(daysLeft));
+                log.add(daysLeft + " days");
+                sweep();
+            }
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(log)
+                .filteredOn(line -> line.matches(".*(days|OUTBOX-13.)"))
+                .containsExactly(
+                        "15 days", "13 days", "WARNING OUTBOX-137", "12 days", "-1 days", "INFO OUTBOX-138", "-2 days");
     }
 
     @Test

@@ -115,6 +115,7 @@ record UnreadCheck(Sql sql) {
                                 Cause.NOT_RUNNING,
                                 Cause.NOT_RECEIVING,
                                 Cause.GROUP_SHARED,
+                                Cause.PUBLISHING_FAILS,
                                 Cause.STALLED,
                                 Cause.BROKER_BACKLOG)
                         .anyMatch(cause -> cause.code().equals(row.cause()));

@@ -151,6 +151,21 @@ class DatabaseMoveIT {
     }
 
     @Test
+    void soDoItsNewestRowsAlone() throws SQLException {
+        shop.drain();
+        sql.execute("CREATE TEMP TABLE history AS SELECT p.* FROM outbox_published p, generate_series(1, 4000);"
+                + " DELETE FROM outbox_published; CREATE TEMP SEQUENCE numbers;"
+                + " UPDATE history SET id = gen_random_uuid(), position = nextval('numbers');"
+                + " INSERT INTO outbox_published SELECT * FROM history ORDER BY position;"
+                + " ALTER SEQUENCE outbox_position RESTART WITH 11998");
+        assertThat(doctor(OWNER).out()).contains("is behind the stored events");
+
+        startRelay(OWNER, database);
+
+        assertThat(nextPosition()).isGreaterThan(12_000);
+    }
+
+    @Test
     void aSequenceThatIsAheadStaysAsItIs() throws SQLException {
         assertThat(logOfStart(OWNER)).doesNotContain("OUTBOX-12");
         assertThat(nextPosition()).isEqualTo(4);

@@ -135,7 +135,8 @@ class RunbookIT {
         var billing = new ConsumerReport("orders", "billing", intake, ConsumerReport.Calls.NONE, null);
         Schema schema = new Schema(pool, Schema.Mode.VALIDATE, TableNames.DEFAULT);
         ReportWriter writer = new JdbcReportWriter(schema.runner(pool), System::nanoTime);
-        writer.write(new NodeReport(UUID.randomUUID(), node, Map.of("orders", destination), List.of(billing)));
+        writer.write(
+                new NodeReport(UUID.randomUUID(), node, Map.of("orders", destination), List.of(billing), Map.of()));
         return writer;
     }
 

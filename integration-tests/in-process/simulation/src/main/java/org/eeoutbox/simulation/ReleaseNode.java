@@ -27,12 +27,12 @@ final class ReleaseNode {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final org.eeoutbox.relay.node.Node node;
 
-    /** Starts the node. */
-    ReleaseNode(String name, Set<ReleasedMethod> methods, ReleaseShop shop) {
+    /** Starts a node of the shop, or of the worker, which is another application on the same tables. */
+    ReleaseNode(String name, Set<ReleasedMethod> methods, ReleaseShop shop, boolean worker) {
         this.name = name;
         this.methods = methods;
         this.shop = shop;
-        application = shop.application(methods);
+        application = shop.application(methods, worker);
         node = new SimulatedHost(
                         application,
                         shop.site.source(),
@@ -46,6 +46,7 @@ final class ReleaseNode {
             node.delivery().orElseThrow().subscribe(Settings.CHANNEL, shop.broker.join(name), message -> null);
         }
         node.startConsumers();
+        runOnOwnThread(node::report);
     }
 
     static ReleaseNode current() {

@@ -13,11 +13,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.eeoutbox.simulation.oracle.Event;
 import org.eeoutbox.simulation.oracle.ReleaseOracle;
 import org.eeoutbox.simulation.oracle.Violation;
+import org.jspecify.annotations.Nullable;
 
-/** One seed of rolling releases, rollbacks and kills under load, without an operator. Confined to one thread. */
+/** One seed of rolling releases, rollbacks and kills under load, without an operator. In every third seed with a local channel, the
+ * mailer belongs to a second application, which comes and goes. Confined to one thread. */
 final class ReleaseRun {
 
     private static final int RELEASES = 4;
@@ -39,8 +42,14 @@ final class ReleaseRun {
 
     private final List<Violation> violations = new ArrayList<>();
 
+    private final boolean hasWorker;
+    private final Dice workerPlan;
+    private @Nullable ReleaseNode worker;
+
     ReleaseRun(long seed, Site site) {
         shop = new ReleaseShop(seed, site);
+        hasWorker = shop.local && seed % 3 == 1;
+        workerPlan = new Dice(seed, "worker");
         plan = new Dice(seed, "plan");
         load = new Dice(seed, "load");
         polls = new Dice(seed, "polls");
@@ -54,11 +63,13 @@ final class ReleaseRun {
                 start(current);
             }
             for (int left = RELEASES; left > 0 && violations.isEmpty(); left--) {
+                startOrEndWorker();
                 current = releaseOrRollBack(current);
             }
             drain();
         } finally {
-            running.forEach(node -> node.stop(Duration.ZERO));
+            live().forEach(node -> node.stop(Duration.ZERO));
+            worker = null;
             running.clear();
             await("the nodes' threads to end", () -> started.stream().noneMatch(ReleaseNode::hasThreads));
         }
@@ -72,6 +83,7 @@ final class ReleaseRun {
         while (true) {
             Set<ReleasedMethod> next = EnumSet.allOf(ReleasedMethod.class);
             next.removeIf(method -> method != ReleasedMethod.BILLING && plan.chance(0.5));
+            next.removeIf(method -> hasWorker && method == ReleasedMethod.MAILER);
             if (next.containsAll(current) != current.containsAll(next)) {
                 return next;
             }
@@ -118,7 +130,7 @@ final class ReleaseRun {
         String name = "n" + (started.size() + 1);
         shop.history.note(name + " starts with " + methods);
         produceAndPoll();
-        ReleaseNode node = new ReleaseNode(name, methods, shop);
+        ReleaseNode node = new ReleaseNode(name, methods, shop, /* worker= */ false);
         started.add(node);
         running.add(node);
         shop.history.note(name + " has started");
@@ -128,6 +140,30 @@ final class ReleaseRun {
             shop.broker.rebalance(load);
         }
         produceAndPoll();
+    }
+
+    /** The worker's consumer must get every event from its first start on, also those of the time without it. */
+    private void startOrEndWorker() {
+        ReleaseNode present = worker;
+        if (present != null) {
+            worker = null;
+            if (workerPlan.chance(0.5)) {
+                stop(present);
+            } else {
+                kill(present);
+                shop.tables.expireNode(present.id());
+            }
+        } else if (hasWorker) {
+            String name = "w" + (started.size() + 1);
+            worker = new ReleaseNode(name, EnumSet.of(ReleasedMethod.MAILER), shop, /* worker= */ true);
+            started.add(worker);
+            shop.history.note(name + " has started");
+            runsSince.putIfAbsent(ReleasedMethod.MAILER, shop.produced().size());
+        }
+    }
+
+    private List<ReleaseNode> live() {
+        return Stream.concat(running.stream(), Stream.ofNullable(worker)).toList();
     }
 
     /** Stops or kills a node for good. The methods that end with it must get the events that have been acked until now. */
@@ -214,7 +250,7 @@ final class ReleaseRun {
         shop.tables.unpublished().stream()
                 .filter(row -> row.errorKind().equals("unknown-type"))
                 .forEach(shop.tables::makeDue);
-        polls.among(running).ifPresent(ReleaseNode::tick);
+        polls.among(live()).ifPresent(ReleaseNode::tick);
         LockSupport.parkNanos(PAUSE_NANOS);
     }
 

@@ -47,8 +47,9 @@ final class ReleaseShop {
                 history, new Broker.Connector(/* hasOffsets= */ true, dice.chance(0.7), /* nackStops= */ false));
     }
 
-    Application application(Set<ReleasedMethod> methods) {
+    Application application(Set<ReleasedMethod> methods, boolean worker) {
         Map<String, String> config = new HashMap<>(Settings.COMMON);
+        config.put("outbox.source", worker ? "/worker" : "/shop");
         config.put("outbox.attempts.min-delay", "2ms");
         config.put("outbox.attempts.max-delay", "40ms");
         config.put(Settings.CONSUMER + "batch-size", Integer.toString(batchSize));

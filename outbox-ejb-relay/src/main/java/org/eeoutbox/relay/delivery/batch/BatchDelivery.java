@@ -185,7 +185,7 @@ public final class BatchDelivery implements Batcher {
                     .crashes()
                     .records(settings.channel(), consumer.name(), each.route().event());
             // Only a single delivery parks copies for other nodes.
-            boolean owed = channel.copiesForOthers().mayOwe(each.route().event());
+            boolean owed = channel.copiesForOthers().mayOwe(each.route());
             if (recorded || owed || !mayJoin(each, consumer.parking(), queues) || !batch.add(each)) {
                 break; // Later events must not overtake this one.
             }

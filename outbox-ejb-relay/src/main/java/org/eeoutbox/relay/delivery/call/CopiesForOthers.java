@@ -43,10 +43,10 @@ public final class CopiesForOthers {
     }
 
     /** Decides which copies of an event this node has to park. May block if this release does not know the event. */
-    public ChannelNodes.Owed owed(Envelope event) {
+    public ChannelNodes.Owed owed(Route route) {
         OtherReleases stopped = releases;
-        ChannelNodes.Owed owed = owedToRunning(event);
-        return stopped == null ? owed : stopped.addTo(owed, event);
+        ChannelNodes.Owed owed = owedToRunning(route.event());
+        return stopped == null ? owed : stopped.addTo(owed, route);
     }
 
     private ChannelNodes.Owed owedToRunning(Envelope event) {
@@ -62,10 +62,21 @@ public final class CopiesForOthers {
         }
     }
 
+    boolean nodesDiffer() {
+        OtherNodes others = nodes;
+        return others != null && others.running(channel.name()).differ();
+    }
+
+    /** Whether a method that neither this node nor a known one has is gone. Otherwise an unknown node may still have it. */
+    public boolean knowsOtherNodes() {
+        OtherNodes others = nodes;
+        return others != null && others.knowsAll(channel.name());
+    }
+
     /** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */
-    public boolean mayOwe(Envelope event) {
+    public boolean mayOwe(Route route) {
         try {
-            return owed(event).hasCopies();
+            return owed(route).hasCopies();
         } catch (RuntimeException e) {
             return true;
         }
@@ -88,7 +99,8 @@ public final class CopiesForOthers {
 
     /** Warns if a delivered copy has had no call, because the method for which it was parked is gone. */
     void warnIfSkipped(Recipient consumer, OutboxMessage copy, Envelope event) {
-        if (ParkedCopy.FOR_OTHER_NODE.equals(copy.headers().get(ParkedCopy.METHOD))
+        String method = copy.headers().get(ParkedCopy.METHOD);
+        if ((ParkedCopy.FOR_OTHER_NODE.equals(method) || (method != null && knowsOtherNodes()))
                 && event.metadata().attribute("type").isPresent()
                 && consumer.methodFor(event.metadata()).isEmpty()) {
             ConsumerLog.METHOD_GONE.limited(

@@ -111,6 +111,11 @@ public final class CopyDelivery extends Delivery {
 
     /** Why this deployment must leave a parked copy to another version of its consumer; empty if it can deliver the copy. */
     public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy) {
+        return whyUnknown(consumer, copy, /* knowsOtherNodes= */ false);
+    }
+
+    /** If the other nodes are known, a method that none of them has is gone. Its copies are then kept only if a new event of their type would be. */
+    public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy, boolean knowsOtherNodes) {
         if (isRequest(copy)) {
             return takes(consumer, copy) || isMissedSubtype(consumer, copy.message())
                     ? Optional.empty()
@@ -118,14 +123,15 @@ public final class CopyDelivery extends Delivery {
                             + " take its type.");
         }
         String method = copy.message().headers().get(ParkedCopy.METHOD);
-        if (ParkedCopy.FOR_OTHER_NODE.equals(method)) {
-            return consumer.channel()
-                    .ownTopic()
-                    .whyKept(consumer, ParkedCopy.metadata(copy.message().headers()));
+        ConsumerChannel channel = consumer.channel();
+        if (ParkedCopy.FOR_OTHER_NODE.equals(method) || (knowsOtherNodes && method != null && !takes(consumer, copy))) {
+            return channel.isLocal() && !takes(consumer, copy)
+                    ? channel.whyUnknown(copy)
+                    : channel.ownTopic()
+                            .whyKept(
+                                    consumer, ParkedCopy.metadata(copy.message().headers()));
         }
-        return method == null
-                        || consumer.channel().settings().unknownTypes() == UnknownTypes.SKIP
-                        || takes(consumer, copy)
+        return method == null || channel.settings().unknownTypes() == UnknownTypes.SKIP || takes(consumer, copy)
                 ? Optional.empty()
                 : Optional.of("It was parked for " + method
                         + ", and the consumer of the deployment that found it does not take it.");
@@ -216,7 +222,7 @@ public final class CopyDelivery extends Delivery {
         if (!request
                 && consumer.consumer().isIdempotent()
                 && store.parking().get().followsMissed(row)) {
-            return waitBecause("A catch-up has yet to deliver an earlier event of its aggregate.", progress);
+            return waitBecause(ReprocessRequest.BEHIND_CATCH_UP, progress);
         }
         if (parking != null && !parking.former().isEmpty() && !request) {
             Optional<CallVerdict> instead = new TakenOverCopies(consumer, parking).examine(copy, route);

@@ -120,7 +120,7 @@ final class EventDelivery extends Delivery {
 
     /** Parks the copies for other nodes' consumers, and returns false if an operator has removed or changed the row. */
     private boolean parkForOthers(Route route) {
-        ChannelNodes.Owed owed = channel.copiesForOthers().owed(route.event());
+        ChannelNodes.Owed owed = channel.copiesForOthers().owed(route);
         if (!owed.hasCopies() || owed.equals(parkedForOthers)) {
             return true;
         }
@@ -247,7 +247,11 @@ final class EventDelivery extends Delivery {
         if (ahead == null) {
             return null;
         }
-        boolean blocked = ahead.verdict() == CallVerdict.NotCalled.QUEUE_DRAINS && consumer.isPausedOrDiverted(route);
+        // Copies that another node delivers wake no relay there, so waiting for them would hold the whole claim until
+        // its poll.
+        boolean blocked = ahead.verdict() == CallVerdict.NotCalled.QUEUE_DRAINS
+                && (consumer.isPausedOrDiverted(route)
+                        || channel.copiesForOthers().nodesDiffer());
         NextAction action = progress.after(blocked ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : ahead.verdict());
         if (!action.is(NextAction.Type.PARK)) {
             return action;

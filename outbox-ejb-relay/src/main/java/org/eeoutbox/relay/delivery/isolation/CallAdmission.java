@@ -69,6 +69,9 @@ public final class CallAdmission {
         if (retriesArePaused(turn, now)) {
             return Answer.HOLD_BACK;
         }
+        if (retriesHaveTheirShare(turn, now)) {
+            return Answer.DEFER;
+        }
         if (running.size() < limits.concurrency() && !needsPool(turn.consumer, now)) {
             return Answer.BEGIN; // Rules 1 and 2 refuse nothing below this number.
         }
@@ -146,6 +149,18 @@ public final class CallAdmission {
     private static boolean retriesArePaused(ConsumerTurn turn, long now) {
         CallHistory history = turn.history();
         return turn.subject.isRetry() && history != null && now - history.retriesPausedUntil < 0;
+    }
+
+    /** Rule 4: while retries fail slowly, they leave half of the calls to new events. */
+    private boolean retriesHaveTheirShare(ConsumerTurn turn, long now) {
+        CallHistory history = turn.subject.isRetry() ? turn.history() : null;
+        return history != null
+                && history.failsSlowly
+                && limits.concurrency() > 1
+                && 2
+                                * select(running, call -> call.isLike(turn) && !call.isSlow(now))
+                                        .size()
+                        >= limits.concurrency();
     }
 
     /** Rule 4: a new event, and with it the channel's other consumers, must not wait for slow retries. */

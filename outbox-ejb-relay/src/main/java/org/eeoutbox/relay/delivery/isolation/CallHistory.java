@@ -38,6 +38,9 @@ final class CallHistory {
     /** Whether the last retry has failed within {@link #SLOW_FAILURE_NANOS}. */
     boolean retryFailedSoon;
 
+    /** Whether a call has failed slowly since the last successful retry. */
+    boolean failsSlowly;
+
     /** Since when events have been parked without a copy coming back to this node for its first call. */
     @Nullable
     Long awaitsCopySince;
@@ -85,6 +88,7 @@ final class CallHistory {
         if (retry) {
             retriedNanos = 0;
             retryFailedSoon = false;
+            failsSlowly = false;
             retriesPausedUntil = now;
         }
         breaker.success(now);

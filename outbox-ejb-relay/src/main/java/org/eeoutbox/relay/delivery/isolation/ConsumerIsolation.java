@@ -223,6 +223,7 @@ public final class ConsumerIsolation {
             return;
         }
         CallHistory history = touch(subject.tenant());
+        history.failsSlowly = true;
         long sum = subject.isRetry() ? (history.retriedNanos += nanos) : (history.failedNanos += nanos);
         if (sum >= CallHistory.SLOWDOWN_NANOS || isHanging(subject.tenant(), nanos)) {
             noteSlowdown(subject, "a call has failed after", nanos);

@@ -3,6 +3,7 @@ package org.eeoutbox.relay.delivery.presence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.eeoutbox.relay.consumer.ConsumerChannel;
  * <p>A consumer that takes an event only on another node gets a copy, unless it may be another name for a consumer that
  * gets the event already. That is possible if the other node lacks the latter. A method that both have shows which
  * consumer was renamed. Without one it could be any, so none gets a copy, and OUTBOX-386 reports them instead.
+ * Between different applications, only such a method shows a rename.
  */
 public final class ChannelNodes {
 
@@ -47,15 +49,20 @@ public final class ChannelNodes {
         }
     }
 
+    /** The consumers of some other nodes. */
+    record Release(List<DescribedConsumer> consumers, boolean ofOtherApplication) {}
+
     private final List<DescribedConsumer> own;
-    private final List<List<DescribedConsumer>> releases;
+    private final List<Release> releases;
     private final boolean differ;
 
     /** {@code releases} has the consumers of each other node, the newest node first. */
-    ChannelNodes(List<DescribedConsumer> own, List<List<DescribedConsumer>> releases) {
+    ChannelNodes(List<DescribedConsumer> own, List<Release> releases) {
         this.own = own;
         this.releases = releases;
-        this.differ = releases.stream().anyMatch(other -> !coversAll(own, other) || !coversAll(other, own));
+        this.differ = releases.stream()
+                .map(Release::consumers)
+                .anyMatch(other -> !coversAll(own, other) || !coversAll(other, own));
     }
 
     private static boolean coversAll(List<DescribedConsumer> node, List<DescribedConsumer> consumers) {
@@ -70,7 +77,10 @@ public final class ChannelNodes {
     /** This node's consumers for which the other nodes park copies that only this node can deliver. */
     List<DescribedConsumer> onlyHere() {
         return own.stream()
-                .filter(each -> differ && releases.stream().noneMatch(other -> coversAll(other, List.of(each))))
+                .filter(each -> differ
+                        && releases.stream()
+                                .map(Release::consumers)
+                                .noneMatch(other -> coversAll(other, List.of(each))))
                 .toList();
     }
 
@@ -79,7 +89,9 @@ public final class ChannelNodes {
         String type = typeOf(event, channel);
         List<String> subtypes = Subtypes.of(event.metadata());
         return !has(taking(own, type, subtypes), consumer)
-                && releases.stream().anyMatch(other -> has(taking(other, type, subtypes), consumer));
+                && releases.stream()
+                        .map(Release::consumers)
+                        .anyMatch(other -> has(taking(other, type, subtypes), consumer));
     }
 
     /** Decides which copies of an event this node has to park. Outside a release, it does not look at the event. */
@@ -92,11 +104,14 @@ public final class ChannelNodes {
         List<DescribedConsumer> served = new ArrayList<>(taking(own, type, subtypes));
         List<DescribedConsumer> toProcess = new ArrayList<>();
         Map<String, DescribedConsumer> uninterested = new TreeMap<>();
-        releases.forEach(other -> other.forEach(each -> uninterested.putIfAbsent(each.name(), each)));
-        for (List<DescribedConsumer> other : releases) {
-            List<DescribedConsumer> interested = taking(other, type, subtypes);
+        releases.forEach(other -> other.consumers().forEach(each -> uninterested.putIfAbsent(each.name(), each)));
+        // This application's releases come first, so that another one's consumers are never taken for renamed ones.
+        for (Release other : releases.stream()
+                .sorted(Comparator.comparing(Release::ofOtherApplication))
+                .toList()) {
+            List<DescribedConsumer> interested = taking(other.consumers(), type, subtypes);
             interested.forEach(each -> uninterested.remove(each.name()));
-            List<DescribedConsumer> added = notRenamed(without(interested, served), without(served, interested));
+            List<DescribedConsumer> added = notRenamed(without(interested, served), without(served, interested), other);
             served.addAll(added);
             toProcess.addAll(added);
         }
@@ -113,8 +128,9 @@ public final class ChannelNodes {
         return consumer.inbox().idempotent() && !consumer.source().group().equals(DescribedConsumer.Source.LOCAL);
     }
 
-    private static List<DescribedConsumer> notRenamed(List<DescribedConsumer> added, List<DescribedConsumer> removed) {
-        if (!removed.stream().allMatch(each -> sharesMethod(each, added))) {
+    private static List<DescribedConsumer> notRenamed(
+            List<DescribedConsumer> added, List<DescribedConsumer> removed, Release other) {
+        if (!other.ofOtherApplication() && !removed.stream().allMatch(each -> sharesMethod(each, added))) {
             return List.of();
         }
         return added.stream().filter(each -> !sharesMethod(each, removed)).toList();

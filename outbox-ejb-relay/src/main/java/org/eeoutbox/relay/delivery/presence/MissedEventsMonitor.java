@@ -59,6 +59,7 @@ public final class MissedEventsMonitor {
     private volatile long startNanos = System.nanoTime();
     private final Map<Delivered, Long> delivered = new ConcurrentHashMap<>();
     private volatile boolean hasNewDeliveries;
+    private volatile List<ConsumerGap> gaps = List.of();
     private volatile boolean working;
     private volatile boolean stopped;
 
@@ -88,6 +89,11 @@ public final class MissedEventsMonitor {
             delivered.put(key, System.nanoTime());
             hasNewDeliveries = true;
         }
+    }
+
+    /** Whether the last check has found a consumer of a channel that has missed events. */
+    public boolean hasGap(String channel) {
+        return gaps.stream().anyMatch(gap -> gap.channel().equals(channel));
     }
 
     /** How long the next {@link #check} may wait. */
@@ -150,7 +156,8 @@ public final class MissedEventsMonitor {
                 for (NodeDescription node = nodes.nextVanished(); node != null; node = nodes.nextVanished()) {
                     missedEvents().withdraw(interestsOf(node));
                 }
-                missedEvents().compare(own, started, untilNow).forEach(this::log);
+                gaps = missedEvents().compare(own, started, untilNow);
+                gaps.forEach(this::log);
             }
             working = started != null;
         } catch (RuntimeException e) {

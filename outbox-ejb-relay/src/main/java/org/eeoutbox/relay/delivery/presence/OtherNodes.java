@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.eeoutbox.internal.consumer.Parking;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The cache is a lease: a node that has not renewed it for the lease's duration does so before its next call. So once
  * that time has passed since a node has joined or left, all others act on the change. The lease runs in real time, and no
  * clocks of different nodes are compared.
+ *
+ * <p>Another application's consumer counts while it is stopped too, since only its own next release or {@code forget} removes it.
  */
 public final class OtherNodes {
 
@@ -55,6 +57,8 @@ public final class OtherNodes {
     private final Map<UUID, Long> seenAt = new HashMap<>();
     private Set<UUID> runningIds = Set.of();
     private long silenceCountsFrom;
+    private List<NodeDescription> stoppedElsewhere = List.of();
+    private long stoppedReadAt;
 
     /** Reaches no database. {@code tables} supplies those of the default store. */
     public OtherNodes(NodeDescription own, Supplier<NodeDirectory> tables, Duration lease, LongSupplier nanoClock) {
@@ -129,15 +133,40 @@ public final class OtherNodes {
             descriptions.putAll(tables.get().read(unknown));
         }
         long now = clock.getAsLong();
+        boolean changed = !others.equals(runningIds);
+        // After the lease's end, a node may have come and gone unseen.
+        if (described
+                && own.hasConfiguredName()
+                && !shared.isEmpty()
+                && (changed || isExpired() || isForgettingDue(now))) {
+            stoppedElsewhere = readStoppedElsewhere(others);
+            stoppedReadAt = now;
+            changed = true;
+        }
         runningIds.forEach(id -> seenAt.put(id, now));
         others.forEach(id -> seenAt.put(id, now));
         boolean forgotten = seenAt.values().removeIf(time -> now - time > WHILE_STOPPING.toNanos());
-        if (forgotten || !others.equals(runningIds)) {
+        if (forgotten || changed) {
             descriptions.keySet().retainAll(seenAt.keySet());
             runningIds = others;
             runningOrStopping = byChannel(seenAt.keySet());
             running = byChannel(others);
         }
+    }
+
+    private boolean isForgettingDue(long now) {
+        return !stoppedElsewhere.isEmpty() && now - stoppedReadAt >= Liveness.NODE_RENEWAL.toNanos();
+    }
+
+    /** Leaves out a consumer that this node has too, and that therefore still runs. */
+    private List<NodeDescription> readStoppedElsewhere(Set<UUID> others) {
+        Set<String> here =
+                own.consumers().stream().map(DescribedConsumer::ownChannel).collect(Collectors.toSet());
+        return tables.get().expected().stream()
+                .filter(node -> node.isOtherApplicationThan(own) && !others.contains(node.id()))
+                .map(node -> node.with(each -> shared.containsKey(each.source()) && !here.contains(each.ownChannel())))
+                .filter(node -> !node.consumers().isEmpty())
+                .toList();
     }
 
     private Map<String, ChannelNodes> byChannel(Set<UUID> ids) {
@@ -148,14 +177,20 @@ public final class OtherNodes {
                 .toList();
         Map<String, ChannelNodes> channels = new HashMap<>();
         shared.forEach((source, consumers) -> {
-            List<List<DescribedConsumer>> releases = newestFirst.stream()
-                    .map(node -> node.competingFor(source))
-                    .filter(other -> !other.isEmpty() && other.get(0).source().sharesCopies())
+            List<ChannelNodes.Release> releases = Stream.concat(newestFirst.stream(), stoppedElsewhere.stream())
+                    .map(node -> new ChannelNodes.Release(node.competingFor(source), node.isOtherApplicationThan(own)))
+                    .filter(other -> !other.consumers().isEmpty()
+                            && other.consumers().get(0).source().sharesCopies())
                     .distinct()
                     .toList();
             channels.put(source.channel(), new ChannelNodes(consumers, releases));
         });
         return channels;
+    }
+
+    /** Whether this node would know of any running node that shares a channel's copies with it. */
+    public boolean knowsAll(String channel) {
+        return described && running.containsKey(channel);
     }
 
     /** Returns each node once that has ceased to run without a clean stop; null if there is no further one. */
@@ -195,7 +230,7 @@ public final class OtherNodes {
     public List<String> onlyHere() {
         return running.values().stream()
                 .flatMap(channel -> channel.onlyHere().stream())
-                .map(each -> Parking.channel(each.source().channel(), each.name()))
+                .map(DescribedConsumer::ownChannel)
                 .toList();
     }
 

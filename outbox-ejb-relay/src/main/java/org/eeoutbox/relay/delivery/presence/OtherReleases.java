@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.internal.report.DescribedConsumer;
@@ -18,13 +17,14 @@ import org.eeoutbox.internal.report.NodeDirectory.TypeUse;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.OwnTopic;
+import org.eeoutbox.relay.delivery.route.Route;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides who is owed a copy of an event that a stopped release has left on the application's own topic. Thread-safe.
  *
  * <p>An unknown type alone is no reason to keep an event: another node may have appended it for other services. So only
- * the consumers that took its type when it was fired, or later, get a copy.
+ * the consumers that took its type when it was fired, or later, get a copy, unless their inbox has it, as in a replay.
  */
 public final class OtherReleases {
 
@@ -52,8 +52,8 @@ public final class OtherReleases {
     }
 
     /** Adds to the copies for the running nodes. Reads the database only for an event that this release does not know. */
-    public ChannelNodes.Owed addTo(ChannelNodes.Owed running, Envelope event) {
-        EventMetadata metadata = event.metadata();
+    public ChannelNodes.Owed addTo(ChannelNodes.Owed running, Route route) {
+        EventMetadata metadata = route.event().metadata();
         if (own.isEmpty() || !channel.ownTopic().isUnknown(metadata)) {
             return running;
         }
@@ -62,7 +62,8 @@ public final class OtherReleases {
             for (TypeUse use : uses.get()) {
                 if (covers(use, metadata)
                         && !running.isTakenBy(use.consumer())
-                        && !readsHere(use.consumer(), metadata)) {
+                        && !readsHere(use.consumer(), metadata)
+                        && !(route.admitted() && channel.hasProcessed(use.consumer(), metadata, route.scope()))) {
                     decide(use.consumer(), metadata).ifPresent(toProcess::add);
                 }
             }

@@ -40,11 +40,16 @@ public record OwnConsumers(NodeDescription node, List<Subscription> subscription
      * Describes a new run of the node.
      *
      * @param application the same for all releases of this application
+     * @param configured whether that name is from the configuration
      * @param parksForOtherNodes whether the application's set of defaults does
      * @param relayed the channels that the node's relay has
      */
     public static OwnConsumers of(
-            Collection<ConsumerChannel> channels, String application, boolean parksForOtherNodes, Set<String> relayed) {
+            Collection<ConsumerChannel> channels,
+            String application,
+            boolean configured,
+            boolean parksForOtherNodes,
+            Set<String> relayed) {
         List<DescribedConsumer> described = new ArrayList<>();
         List<Subscription> subscriptions = new ArrayList<>();
         List<Interest> interests = new ArrayList<>();
@@ -67,7 +72,10 @@ public record OwnConsumers(NodeDescription node, List<Subscription> subscription
             }
         }
         return new OwnConsumers(
-                new NodeDescription(NodeRecord.newId(), application, described), subscriptions, interests);
+                new NodeDescription(
+                        NodeRecord.newId(), configured ? NodeDescription.named(application) : application, described),
+                subscriptions,
+                interests);
     }
 
     private static DescribedConsumer describe(TypedConsumer consumer, String application, boolean sharesCopies) {

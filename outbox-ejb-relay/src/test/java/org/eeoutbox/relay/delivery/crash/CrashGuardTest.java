@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.delivery.crash;
 
-import org.eeoutbox.internal.report.Liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +24,7 @@ import org.eeoutbox.internal.consumer.CallJournal;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.delivery.presence.NodeRecord;

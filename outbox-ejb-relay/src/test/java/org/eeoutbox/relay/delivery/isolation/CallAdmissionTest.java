@@ -114,6 +114,18 @@ class CallAdmissionTest {
     }
 
     @Test
+    void retriesThatFailSlowlyLeaveHalfOfTheCallsToNewEventsUntilOneSucceeds() {
+        channel(true);
+        billing.failed(turn(billing, RETRY, "").subject, Duration.ofMillis(150).toNanos());
+
+        assertThat(fill(billing, RETRY, "", 1)).hasSize(1);
+        assertThat(ask(EVENT, "")).isEqualTo(Answer.BEGIN);
+
+        succeed();
+        assertThat(fill(billing, RETRY, "", 1)).hasSize(2);
+    }
+
+    @Test
     void aSuccessEndsTheBackOff() {
         channel(true);
         fill(billing, RETRY, "", 30);

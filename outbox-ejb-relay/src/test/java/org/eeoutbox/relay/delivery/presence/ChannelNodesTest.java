@@ -68,10 +68,20 @@ class ChannelNodesTest {
         assertThat(names(nodes(own, others).onlyHere())).isEqualTo(onlyHere);
     }
 
+    @ParameterizedTest
+    @CsvSource({"mail:a, mail", "bill:a mail:a, mail"})
+    void anotherApplicationsConsumerIsNoRename(String other, String copies) {
+        var nodes = new ChannelNodes(node("bill:a ship:a"), List.of(new ChannelNodes.Release(node(other), true)));
+
+        assertThat(names(nodes.owed("a", List.of()).toProcess())).isEqualTo(copies);
+    }
+
     private static ChannelNodes nodes(String own, String others) {
         return new ChannelNodes(
                 node(own),
-                Stream.of(others.split("; ")).map(ChannelNodesTest::node).toList());
+                Stream.of(others.split("; "))
+                        .map(other -> new ChannelNodes.Release(node(other), false))
+                        .toList());
     }
 
     static List<DescribedConsumer> node(String consumers) {

@@ -85,6 +85,11 @@ class OtherNodesTest implements NodeDirectory {
     }
 
     @Override
+    public List<NodeDescription> expected() {
+        return List.of();
+    }
+
+    @Override
     public List<TypeUse> typeUses(String channel) {
         throw new AssertionError("Only an unknown event needs this.");
     }

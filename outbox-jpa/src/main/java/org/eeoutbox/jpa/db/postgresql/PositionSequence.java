@@ -24,8 +24,15 @@ final class PositionSequence {
     private static final List<String> TABLES =
             List.of("outbox_event", "outbox_waiting", "outbox_quarantine", "outbox_published");
 
-    /** No index leads with the position. A sequence that was not copied is behind nearly every row, so a sample shows it. */
+    /** No index leads with the position. So each table's first rows are sampled, and the last pages of its newest partitions. */
     private static final int SAMPLE_ROWS = 10_000;
+
+    private static final String LAST_PAGES = """
+            (SELECT (SELECT max(position) FROM %1$s WHERE ctid >= CAST('(' || greatest(pages - 100, 0) || ',0)' AS tid)
+                AND ctid < CAST('(' || pages || ',0)' AS tid)) AS position
+              FROM (SELECT part, pg_relation_size(part) / CAST(current_setting('block_size') AS integer) AS pages
+                FROM (SELECT to_regclass('%1$s') AS part UNION SELECT relid FROM pg_partition_tree('%1$s')) parts
+                WHERE pg_relation_size(part) > 0 ORDER BY CAST(part AS text) DESC LIMIT 3) newest) sample""";
 
     private static final long MARGIN = 1_000_000;
     private static final Duration LONGEST_SCAN = Duration.ofMinutes(10);
@@ -89,7 +96,9 @@ final class PositionSequence {
     /** Reads the sequence after the rows, so that an event which is fired meanwhile does not seem to be ahead of it. */
     private boolean isBehind() throws SQLException {
         for (String table : TABLES) {
-            long sampled = highest(sql, "(SELECT position FROM " + table + " LIMIT " + SAMPLE_ROWS + ") sample");
+            long sampled = Math.max(
+                    highest(sql, "(SELECT position FROM " + table + " LIMIT " + SAMPLE_ROWS + ") sample"),
+                    highest(sql, LAST_PAGES.formatted(table)));
             if (sampled > 0 && sql.exists("SELECT 1" + ifBehind(sampled))) {
                 return true;
             }

@@ -13,6 +13,7 @@ public enum Cause {
     CONSUMER_STOPPED,
     NOT_RECEIVING,
     GROUP_SHARED,
+    PUBLISHING_FAILS,
     CALLS_HANG,
     TABLES_FAIL,
     ORDER_GAP,

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.tables.Copies;
@@ -59,7 +60,13 @@ record ChannelFacts(
     }
 
     boolean holdsEventsBack() {
-        return counts.quarantined().value() + counts.blocked().value() > 0;
+        return counts.quarantined().value() + counts.blocked().value() > 0
+                || (waitsForCatchUp() && waits.commonestFailure() != null);
+    }
+
+    boolean waitsForCatchUp() {
+        Events events = waiting(Failed.RETRY_AFTER);
+        return events != null && events.failure().error().endsWith(ReprocessRequest.BEHIND_CATCH_UP);
     }
 
     @Nullable
@@ -141,6 +148,9 @@ record ChannelFacts(
     /** The events that wait on request. Until they are late, a quarantined event matters more. */
     @Nullable
     Events requestedWaits() {
+        if (waitsForCatchUp() && (quarantine != null || waits.commonestFailure() != null)) {
+            return null;
+        }
         return isLate() || quarantine == null ? waiting(Failed.RETRY_AFTER) : null;
     }
 

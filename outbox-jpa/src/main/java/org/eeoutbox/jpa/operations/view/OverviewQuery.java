@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
 import org.eeoutbox.internal.report.Reception;
@@ -58,10 +59,10 @@ public record OverviewQuery(
     /** An older event is late. */
     public static final Duration MAX_LAG = Duration.ofMinutes(1);
 
-    /** An aggregate that is catching up after a block, or is in a slow call, has a row in outbox_blocked but is healthy. */
+    /** An aggregate that is catching up after a block, waits for a catch-up, or is in a slow call, has a row in outbox_blocked but is healthy. */
     private static final String UNHEALTHY = " AND NOT EXISTS"
-            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND w.reason IN ('" + Waiting.RESUMING
-            + "', '" + Waiting.RUNNING + "'))";
+            + " (SELECT 1 FROM outbox_waiting w WHERE w.id = b.event_id AND (w.reason IN ('" + Waiting.RESUMING
+            + "', '" + Waiting.RUNNING + "') OR w.error LIKE '%" + ReprocessRequest.BEHIND_CATCH_UP + "'))";
 
     private record Registration(
             int shards, boolean external, @Nullable Instant pausedSince) {}

@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the nodes report about one row of the status.
  *
- * @param destinations each destination of a channel, with the running node that has had it for longest
+ * @param destinations each destination of a channel, with the running node that has had it for longest, among those that fail if any does
  * @param running a consumer's reports from running nodes; for a channel, those of the local consumers that can delay it
  * @param missing a consumer's last report, if it is known that no node runs it
  * @param complete whether nodes report here, and each running one that consumes the channel does
  * @param foreignPartitions those that a consumer's group has given to a member outside these nodes
+ * @param silentMember one of these nodes that may be that member
  * @param ofChannel the reports of all running consumers of the row's channel
  */
 record ReportedFacts(
@@ -43,6 +44,7 @@ record ReportedFacts(
         @Nullable OnNode missing,
         boolean complete,
         @Nullable PartitionShare foreignPartitions,
+        @Nullable ReportedNode silentMember,
         List<OnNode> ofChannel) {
 
     static ReportedFacts of(String name, NodeReports reports) {
@@ -58,19 +60,28 @@ record ReportedFacts(
                 complete ? reports.lastOfMissing(name).orElse(null) : null,
                 complete,
                 complete ? reports.foreignPartitions(name).orElse(null) : null,
+                reports.silentMember(name).orElse(null),
                 reports.consuming(channel));
     }
 
     private static ReportedFacts withoutConsumer(String name, NodeReports reports) {
         Map<String, ReportedNode> destinations = new TreeMap<>();
-        reports.publishing(name).forEach(node -> destinations.putIfAbsent(node.destinationOf(name), node));
+        for (ReportedNode node : reports.publishing(name)) {
+            destinations.merge(
+                    node.destinationOf(name),
+                    node,
+                    (first, later) -> first.report().failures().containsKey(name)
+                                    || !later.report().failures().containsKey(name)
+                            ? first
+                            : later);
+        }
         List<OnNode> local = reports.consuming(name).stream()
                 .filter(each -> each.consumer().intake().reception() == Reception.LOCAL
                         && !each.consumer().calls().diverted())
                 .toList();
         String channel = ParkingChannel.parse(name).map(ParkingChannel::channel).orElse(name);
         boolean complete = !reports.running().isEmpty() && !reports.hasUnreported(channel);
-        return new ReportedFacts(destinations, local, null, complete, null, reports.consuming(channel));
+        return new ReportedFacts(destinations, local, null, complete, null, null, reports.consuming(channel));
     }
 
     boolean destinationsDiffer() {

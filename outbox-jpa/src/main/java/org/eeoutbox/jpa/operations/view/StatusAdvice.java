@@ -64,6 +64,9 @@ record StatusAdvice(
     }
 
     String requestedWait() {
+        if (row.own().waitsForCatchUp()) {
+            return "A catch-up is running, and " + counted() + " must wait for earlier ones. There is nothing to do.";
+        }
         return counted()
                 + " must wait at a consumer's request, or for an unavailable tenant. Once the cause is gone, wait or retry now.";
     }
@@ -112,6 +115,12 @@ record StatusAdvice(
 
     String groupShared() {
         PartitionShare foreign = requireNonNull(row.reported().foreignPartitions());
+        ReportedNode silent = row.reported().silentMember();
+        if (silent != null) {
+            return "The node " + silent.report().name() + " has been silent for " + sinceReport(silent)
+                    + ", and may hold the other " + LogText.count(foreign.held(), "partition")
+                    + ". Check its pool. If it has ended, somebody else has the same group.id.";
+        }
         return "Somebody else with the same group.id holds " + foreign.held() + " of its "
                 + LogText.count(foreign.total(), "partition")
                 + ". Give that application its own group, then replay the missed events at their producer.";
@@ -135,11 +144,23 @@ record StatusAdvice(
 
     String notRunning() {
         ReportedNode last = requireNonNull(row.reported().missing()).node();
-        Duration since = Duration.ofSeconds(
-                Math.max(1, Duration.between(last.seenAt(), row.own().now()).toSeconds()));
-        return "No node runs this consumer: the last one, " + last.report().name()
-                + (last.stopped() ? ", stopped " : ", was last seen ") + LogText.of(since)
-                + " ago. Start its application, or forget a removed consumer.";
+        return last.stopped()
+                ? "No node runs this consumer: the last one, " + last.report().name() + ", stopped " + sinceReport(last)
+                        + " ago. Start its application, or forget a removed consumer."
+                : "Its last node, " + last.report().name() + ", has been silent for " + sinceReport(last)
+                        + ". If that still runs, check its pool and its log. Otherwise start it.";
+    }
+
+    private String sinceReport(ReportedNode node) {
+        return LogText.of(Duration.ofSeconds(
+                Math.max(1, Duration.between(node.seenAt(), row.own().now()).toSeconds())));
+    }
+
+    String publishingFails() {
+        ReportedNode node = row.failingPublisher().orElseThrow();
+        return "The node " + node.report().name() + " cannot publish: "
+                + requireNonNull(node.report().failures().get(row.channel())).text()
+                + ". Fix the cause that its log names; the events wait without using attempts.";
     }
 
     String notReceiving() {

@@ -53,8 +53,11 @@ record StatusCommands(
         return commands;
     }
 
+    /** A silent node may still run. */
     List<Suggestion> forget() {
-        return List.of(preview("if it was removed", "forget " + subject(), "removed on purpose"));
+        return !requireNonNull(row.reported().missing()).node().stopped()
+                ? List.of()
+                : List.of(preview("if it was removed", "forget " + subject(), "removed on purpose"));
     }
 
     List<Suggestion> discardAll() {

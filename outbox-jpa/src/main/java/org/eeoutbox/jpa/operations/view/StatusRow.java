@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.jpa.store.presence.ReportedNode;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable.Row;
 
 /**
@@ -42,6 +43,12 @@ record StatusRow(ChannelFacts own, Index all) {
 
     private Optional<Row> subscription() {
         return Optional.ofNullable(all.subscriptions().get(own.name()));
+    }
+
+    Optional<ReportedNode> failingPublisher() {
+        return reported().destinations().values().stream()
+                .filter(node -> node.report().failures().containsKey(own.name()))
+                .findFirst();
     }
 
     /** Whether this is the row of a consumer that the running release lacks. */

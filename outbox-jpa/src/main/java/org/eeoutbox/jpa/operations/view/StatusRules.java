@@ -55,6 +55,8 @@ final class StatusRules {
                     .then(Cause.GROUP_SHARED, REPORTED_DEGRADED, StatusAdvice::groupShared),
 
             // These would explain a backlog.
+            when(row -> row.failingPublisher().isPresent())
+                    .then(Cause.PUBLISHING_FAILS, REPORTED_DEGRADED, StatusAdvice::publishingFails),
             whenEvents(ChannelFacts::timingOut).then(Cause.CALLS_HANG, DEGRADED, StatusAdvice::hang),
             when(row -> row.own().callsHang()).then(Cause.CALLS_HANG, DEGRADED, StatusAdvice::hang),
             whenEvents(ChannelFacts::failedByTables).then(Cause.TABLES_FAIL, DEGRADED, StatusAdvice::tablesFail),

@@ -74,6 +74,11 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     }
 
     @Override
+    public List<NodeDescription> expected() {
+        return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).reports().expected());
+    }
+
+    @Override
     public List<TypeUse> typeUses(String channel) {
         return runner.read(FAILURE, sql -> new PastReleases(sql).typeUses(channel));
     }

@@ -3,8 +3,10 @@ package org.eeoutbox.jpa.store.presence;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.ReportWriter;
@@ -27,6 +29,11 @@ public final class JdbcReportWriter implements ReportWriter {
     private final SqlRunner runner;
     private final LongSupplier clock;
     private final SharedGroupLog sharedGroups = new SharedGroupLog();
+
+    /** The channels that have had a conflict, for as long as they may need a replay. */
+    private final Set<String> split = new HashSet<>();
+
+    private volatile Set<String> withMissedEvents = Set.of();
     private @Nullable Written written;
     private long cleanupAt;
 
@@ -70,8 +77,25 @@ public final class JdbcReportWriter implements ReportWriter {
     }
 
     private List<Conflict> compareWithOthers(NodeReport report, Sql sql) throws SQLException {
-        sharedGroups.check(report, sql.withTimeout(ReportTable.TIMEOUT_SECONDS));
-        return table(sql).conflictsOf(report.id());
+        Set<String> missing = new HashSet<>(sharedGroups.check(report, sql.withTimeout(ReportTable.TIMEOUT_SECONDS)));
+        List<Conflict> conflicts = table(sql).conflictsOf(report.id());
+        if (!split.isEmpty()) {
+            NodeReports reports = table(sql).read();
+            for (WrongDestination wrong : reports.wrongDestinations()) {
+                if (!reports.running().contains(wrong.node()) && wrong.isInHistory(sql)) {
+                    missing.add(wrong.channel());
+                }
+            }
+            split.retainAll(missing);
+        }
+        conflicts.forEach(each -> split.add(each.channel()));
+        withMissedEvents = missing;
+        return conflicts;
+    }
+
+    @Override
+    public boolean hasMissedEvents(String channel) {
+        return withMissedEvents.contains(channel);
     }
 
     private void cleanUpIfDue() {

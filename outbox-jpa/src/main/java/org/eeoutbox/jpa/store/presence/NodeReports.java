@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
+import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
@@ -115,6 +116,14 @@ public final class NodeReports {
         return groups.foreignPartitions(consumers.getOrDefault(ownChannel, List.of()));
     }
 
+    /** A node that has held partitions of a consumer's group, and has ceased to report without stopping. It may hold them still. */
+    public Optional<ReportedNode> silentMember(String ownChannel) {
+        return reportsOf(ownChannel)
+                .map(OnNode::node)
+                .filter(node -> !node.stopped() && !node.isRunning(now))
+                .max(Comparator.comparing(ReportedNode::seenAt));
+    }
+
     /** The own channels of all reported consumers. */
     public Set<String> consumers() {
         return Collections.unmodifiableSet(consumers.keySet());
@@ -147,16 +156,32 @@ public final class NodeReports {
                 : Optional.empty();
     }
 
+    /** Each consumer that no release has removed and no operator has forgotten, as the last node that reported it has described it. */
+    List<NodeDescription> expected() {
+        List<NodeDescription> found = new ArrayList<>();
+        for (String name : consumers.keySet()) {
+            latest(name)
+                    .filter(last -> !wasRemoved(last))
+                    .map(last -> descriptions.get(last.node().report().id()))
+                    .ifPresent(entry -> found.add(
+                            entry.node().with(each -> each.ownChannel().equals(name))));
+        }
+        return found;
+    }
+
     /** Whether another release of the consumer's application has outlived the consumer's last node. */
     private boolean wasRemoved(OnNode last) {
         return nodes.stream()
                 .filter(node ->
                         node.isRunning(now) || node.seenAt().isAfter(last.node().seenAt()))
+                .filter(node -> reportsOf(last.consumer().ownChannel())
+                        .noneMatch(each ->
+                                each.node().report().id().equals(node.report().id())))
                 .anyMatch(node -> replaces(node, last));
     }
 
     /**
-     * Whether a node of the same application reads the consumer's events without it, or has started later and continues one of
+     * Whether a node that may be of the same application reads the consumer's events without it, or has started later and continues one of
      * its node's other channels. The name alone is not enough, since many applications are called ROOT.
      */
     private boolean replaces(ReportedNode node, OnNode last) {
@@ -165,13 +190,15 @@ public final class NodeReports {
         if (before == null || after == null) {
             return hasTakenOver(node.report(), last);
         }
-        if (!after.node().application().equals(before.node().application())) {
+        if (after.node().isOtherApplicationThan(before.node())) {
             return false;
         }
         Predicate<ConsumerReport> competes =
                 each -> groups.compete(before.node().id(), after.node().id(), each.channel());
         return competes.test(last.consumer())
-                || (after.describedAt().isAfter(before.describedAt()) && continues(node.report(), last, competes));
+                || (after.node().hasNameOf(before.node())
+                        && after.describedAt().isAfter(before.describedAt())
+                        && continues(node.report(), last, competes));
     }
 
     /**
@@ -204,6 +231,9 @@ public final class NodeReports {
         for (String name : consumers.keySet()) {
             lastOfMissing(name)
                     .ifPresent(last -> needed.add(last.node().report().id()));
+            foreignPartitions(name)
+                    .flatMap(share -> silentMember(name))
+                    .ifPresent(node -> needed.add(node.report().id()));
         }
         return nodes.stream()
                 .filter(node -> node.seenAt().isBefore(now.minus(LISTED)))

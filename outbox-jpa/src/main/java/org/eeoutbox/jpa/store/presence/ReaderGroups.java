@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.DescribedConsumer;
+import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
@@ -32,6 +33,7 @@ final class ReaderGroups {
 
     private final Instant now;
     private final Map<Reader, String> groups = new HashMap<>();
+    private final Map<UUID, NodeDescription> described = new HashMap<>();
 
     /** By group. A node's consumers of one channel share their partitions, so one report stands for them all. */
     private final Map<String, Map<Reader, OnNode>> members = new HashMap<>();
@@ -42,6 +44,7 @@ final class ReaderGroups {
     ReaderGroups(Instant now, Collection<NodeDirectory.Entry> descriptions, List<OnNode> reports) {
         this.now = now;
         for (NodeDirectory.Entry entry : descriptions) {
+            described.put(entry.node().id(), entry.node());
             for (DescribedConsumer each : entry.node().consumers()) {
                 groups.put(
                         new Reader(entry.node().id(), each.source().channel()),
@@ -89,6 +92,13 @@ final class ReaderGroups {
         int held = 0;
         int total = Integer.MAX_VALUE;
         for (OnNode member : requireNonNull(members.get(groups.get(first))).values()) {
+            Reader other = Reader.of(member);
+            // Another application parks no copies for this consumer if it has another name for the channel.
+            if (!other.channel().equals(first.channel())
+                    && !requireNonNull(described.get(other.node()))
+                            .hasNameOf(requireNonNull(described.get(first.node())))) {
+                continue;
+            }
             PartitionShare share = member.consumer().intake().partitions();
             if (share == null || !member.node().isRunning(now)) {
                 return Optional.empty();

@@ -56,7 +56,13 @@ public record ReportTable(Sql sql) {
     int replace(NodeReport report, Instant startedAt) throws SQLException {
         List<Object[]> channels = new ArrayList<>();
         for (Map.Entry<String, String> each : report.destinations().entrySet()) {
-            channels.add(new Object[] {each.getKey(), "", text(each.getValue())});
+            FailureSummary failure = report.failures().get(each.getKey());
+            channels.add(Arrays.<@Nullable Object>asList(
+                            each.getKey(),
+                            "",
+                            text(each.getValue()),
+                            failure == null ? null : text(failure.exception()))
+                    .toArray());
         }
         boolean hasTen = SchemaFeature.DESCRIPTIONS.isInstalled(sql);
         List<Object[]> consumers = new ArrayList<>();
@@ -69,7 +75,7 @@ public record ReportTable(Sql sql) {
         Fragment node =
                 Fragment.of("(?, ?, ?, ?, CURRENT_TIMESTAMP, ", report.id(), text(report.name()), startedAt, false);
         remove(List.of(report.id()));
-        insert(node, "destination", channels);
+        insert(node, "destination, failure_class", channels);
         insert(node, CONSUMER_COLUMNS + (hasTen ? COLUMNS_OF_TEN : ""), consumers);
         return channels.size() + consumers.size();
     }
@@ -220,7 +226,8 @@ public record ReportTable(Sql sql) {
         UUID id = sql.uuid(row, "node");
         ReportedNode node = nodes.get(id);
         if (node == null) {
-            NodeReport empty = new NodeReport(id, row.getString("node_name"), new TreeMap<>(), new ArrayList<>());
+            NodeReport empty =
+                    new NodeReport(id, row.getString("node_name"), new TreeMap<>(), new ArrayList<>(), new TreeMap<>());
             node = new ReportedNode(empty, time(row, "started_at"), time(row, "seen_at"), row.getBoolean("stopped"));
             nodes.put(id, node);
         }
@@ -229,6 +236,10 @@ public record ReportTable(Sql sql) {
             node.report().consumers().add(consumer(row));
         } else {
             node.report().destinations().put(row.getString("channel"), destination);
+            String failure = row.getString("failure_class");
+            if (failure != null) {
+                node.report().failures().put(row.getString("channel"), new FailureSummary(failure, null));
+            }
         }
     }
 

@@ -3,8 +3,8 @@ package org.eeoutbox.jpa.store.presence;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
@@ -23,8 +23,8 @@ final class SharedGroupLog {
 
     private Set<String> logged = Set.of();
 
-    /** Costs no query while this node holds all partitions, and reads the reports only if the nodes together lack some. */
-    void check(NodeReport own, Sql sql) throws SQLException {
+    /** Returns the channels that miss events. Costs no query while this node holds all partitions, and reads the reports only if the nodes together lack some. */
+    Set<String> check(NodeReport own, Sql sql) throws SQLException {
         List<ConsumerReport> sharing =
                 own.consumers().stream().filter(SharedGroupLog::lacksPartitions).toList();
         Set<String> found = new HashSet<>();
@@ -39,17 +39,18 @@ final class SharedGroupLog {
             NodeReports reports = new ReportTable(sql).read();
             for (ConsumerReport each : sharing) {
                 String channel = each.channel();
-                PartitionShare foreign = reports.foreignPartitions(Parking.channel(channel, each.consumer()))
-                        .orElse(null);
+                PartitionShare foreign =
+                        reports.foreignPartitions(each.ownChannel()).orElse(null);
                 if (foreign != null
                         && !reports.hasUnreported(channel)
                         && found.add(channel)
                         && !logged.contains(channel)) {
-                    warn(channel, foreign);
+                    warn(channel, foreign, reports.silentMember(each.ownChannel()));
                 }
             }
         }
         logged = found;
+        return found;
     }
 
     private static boolean lacksPartitions(ConsumerReport report) {
@@ -57,14 +58,17 @@ final class SharedGroupLog {
         return share != null && share.held() < share.total();
     }
 
-    private static void warn(String channel, PartitionShare foreign) {
+    private static void warn(String channel, PartitionShare foreign, Optional<ReportedNode> silent) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "OUTBOX-136 Somebody else with the same group.id holds {0} of the {1} partitions of channel ''{2}'', so the"
                         + " consumers here miss those events. Give that application its own group. Then replay the events at"
-                        + " their producer, from the time when it joined, which is usually a minute before this line.",
+                        + " their producer, from the time when it joined, which is usually a minute before this line.{3}",
                 foreign.held(),
                 foreign.total(),
-                channel);
+                channel,
+                silent.map(node -> " But first check whether the silent node "
+                                + node.report().name() + " still runs and holds them, since then nothing is missed.")
+                        .orElse(""));
     }
 }

@@ -23,6 +23,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
@@ -65,6 +66,8 @@ class StatusRulesTest {
             consumer | DISABLED                       | NOT_RECEIVING       | degraded
             consumer | WAITING                        | NONE                | unknown
             consumer | foreign partitions             | GROUP_SHARED        | degraded
+            channel  | refused sends                  | PUBLISHING_FAILS    | degraded
+            channel  | refused sends, late            | PUBLISHING_FAILS    | lagging
             consumer | long call                      | CALLS_HANG          | degraded
             consumer | OutboxStoreException           | TABLES_FAIL         | degraded
             consumer | OutboxOrderException           | ORDER_GAP           | degraded
@@ -236,16 +239,21 @@ class StatusRulesTest {
                 running.add(report);
             }
             return new ReportedFacts(
-                    flags.contains("two destinations") ? Map.of("one", node(), "other", node()) : Map.of(),
+                    flags.contains("two destinations") ? Map.of("one", node(), "other", node()) : Map.of("one", node()),
                     running,
                     flags.contains("missing") ? report : null,
                     true,
                     flags.contains("foreign partitions") ? new PartitionShare(1, 2) : null,
+                    null,
                     List.of(report));
         }
 
-        private static ReportedNode node() {
-            return new ReportedNode(new NodeReport(UUID.randomUUID(), "1@shop", Map.of(), List.of()), NOW, NOW, false);
+        private ReportedNode node() {
+            Map<String, FailureSummary> failures = flags.contains("refused sends")
+                    ? Map.of(CHANNEL, new FailureSummary("TopicAuthorizationException", null))
+                    : Map.of();
+            return new ReportedNode(
+                    new NodeReport(UUID.randomUUID(), "1@shop", Map.of(), List.of(), failures), NOW, NOW, false);
         }
     }
 }

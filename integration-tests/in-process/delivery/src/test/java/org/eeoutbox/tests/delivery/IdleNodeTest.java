@@ -180,6 +180,12 @@ public class IdleNodeTest implements Host {
         return thread;
     }
 
+    /** It runs in real time, and its end costs statements. */
+    @Override
+    public Duration nodeListLease() {
+        return Duration.ofHours(1);
+    }
+
     @Override
     public long nanoTime() {
         return clock.get();

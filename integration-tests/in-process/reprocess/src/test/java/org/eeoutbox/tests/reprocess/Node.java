@@ -56,6 +56,12 @@ final class Node implements Host, AutoCloseable {
     private Subscriber<? super Message<?>> subscriber;
     private volatile boolean beats;
 
+    /** What the broker answers to every send; null if it accepts them. */
+    volatile Exception refusal;
+
+    /** Stops the consumers' clock, unless it is null. */
+    volatile Long frozenAt;
+
     /** The link may be cut already. It has no heartbeats until {@link #startHeartbeats}. */
     Node(Application application, DataSource source, boolean subscribes, Link link) {
         this.link = link;
@@ -107,6 +113,12 @@ final class Node implements Host, AutoCloseable {
     @Override
     public long nanoTime() {
         return System.nanoTime() + skippedNanos.get();
+    }
+
+    @Override
+    public long consumerNanoTime() {
+        Long frozen = frozenAt;
+        return frozen == null ? nanoTime() : frozen;
     }
 
     @Override
@@ -174,6 +186,10 @@ final class Node implements Host, AutoCloseable {
 
     /** The consumers' ack stands for the broker's, so that an event in the history has been consumed. */
     private CompletionStage<Void> send(OutboxEvent event) {
+        Exception failure = refusal;
+        if (failure != null) {
+            return CompletableFuture.failedFuture(failure);
+        }
         sentToBroker.add(event);
         return receive(Envelope.of(event, SOURCE));
     }

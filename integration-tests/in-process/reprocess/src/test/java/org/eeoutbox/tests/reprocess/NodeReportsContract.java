@@ -2,6 +2,7 @@ package org.eeoutbox.tests.reprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -120,6 +121,66 @@ abstract class NodeReportsContract extends Releases {
         assertThat(row(BILLING).cause()).isEqualTo("not-running");
         assertThat(row(BILLING).status().state()).isEqualTo(State.UNSERVED);
         assertThat(row(MAILER).status().state()).isEqualTo(State.OK);
+    }
+
+    @Test
+    void blueAndGreenWithoutASourceAreOneApplication() throws SQLException {
+        settings.remove("outbox.source");
+        Release blue = reporting(Placed.class, Billing.class, Mailer.class);
+        database.execute("UPDATE outbox_node_consumer SET application = 'shop-blue'");
+        reporting(Placed.class, Billing.class);
+
+        stop(blue);
+
+        assertNoAlarm();
+    }
+
+    @Test
+    void aSilentNodeIsNotCalledStoppedAndGetsNoForget() throws SQLException {
+        reporting(Placed.class, Billing.class).node().stopHeartbeats();
+        database.execute(
+                "UPDATE outbox_report SET seen_at = seen_at - INTERVAL '2' MINUTE",
+                "UPDATE outbox_node SET seen_at = seen_at - INTERVAL '2' MINUTE");
+
+        assertThat(row(BILLING).status().reason()).contains("has been silent for 2 min", "check its pool");
+        assertThat(row(BILLING).suggestions()).isEmpty();
+    }
+
+    @Test
+    void aBrokerThatRefusesEverySendIsNamedUntilItAcceptsOne() throws SQLException {
+        Release release = reporting(Placed.class, Billing.class);
+        release.node().refusal = new ConnectException("Connection refused.");
+        release.fire(List.of(new Placed("1"), new Placed("2"), new Placed("3")));
+
+        Deployed.eventually(() -> {
+            release.node().report();
+            return row("orders").cause().equals("publishing-fails");
+        });
+        assertThat(row("orders").status().reason()).contains("cannot publish: ConnectException");
+
+        release.node().refusal = null;
+        assertThat(effects("billing")).hasSize(3);
+        release.node().report();
+        assertNoAlarm();
+    }
+
+    @Test
+    void aWrongNodesEventsReachTheGaugeUntilTheyAreReplayed() throws Exception {
+        Release server = reporting(Placed.class, Billing.class);
+        server.node().stopHeartbeats();
+        Release laptop = withoutConnector();
+        laptop.fire(List.of(new Placed("1")));
+        awaitDrained();
+        server.node().report();
+        assertThat(server.gauge("outbox.missed.events")).isZero();
+
+        stop(laptop);
+        server.node().report();
+        assertThat(server.gauge("outbox.missed.events")).isEqualTo(1);
+
+        paste(row("orders").suggestions().get(0).command().replace("--dry-run", "--yes"));
+        server.node().report();
+        assertThat(server.gauge("outbox.missed.events")).isZero();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,6 +58,15 @@ abstract class RollingReleaseContract extends Releases {
         @Idempotent("ledger")
         void on(Paid event) {
             Shop.effect("ledger " + event.order() + " " + event.step());
+        }
+    }
+
+    @ApplicationScoped
+    static class FailingLedgerOfPayments {
+        @Incoming("orders")
+        @Idempotent("ledger")
+        void on(Paid event) {
+            throw new IllegalStateException("The canary has a bug.");
         }
     }
 
@@ -273,6 +283,134 @@ abstract class RollingReleaseContract extends Releases {
     }
 
     @Test
+    @Tag("guard")
+    void anotherApplicationOnALocalChannelGetsEveryEventAlsoAcrossItsRestart() throws SQLException {
+        Release web = startAs("web", Ledger.class);
+        Release worker = startAs("worker", Mails.class);
+        deliverOn(web, worker);
+        stop(worker);
+        deliverOn(web);
+        stop(web);
+        web = startAs("web", Ledger.class);
+        deliverOn(web);
+
+        worker = startAs("worker", Mails.class);
+        deliverOn(worker);
+        web.node().startHeartbeats();
+
+        assertSteps("ledger", 1, 3, 5, 7, 9);
+        assertSteps("mailer", 1, 3, 5, 7, 9);
+        assertNothingToDo(web, worker);
+    }
+
+    @Test
+    void itsOwnNextReleaseOrForgetEndsTheCopies() throws Exception {
+        Release web = startAs("web", Ledger.class);
+        stop(startAs("worker", Mails.class, Prints.class));
+        stop(startAs("worker", Mails.class));
+        deliverOn(web);
+        assertThat(unpublished()).containsOnly("orders@mailer");
+
+        paste(row("orders@mailer").suggestions().get(0).command().replace(" --dry-run", ""));
+        web.check();
+        deliverOn(web);
+
+        assertThat(unpublished()).hasSize(ORDERS.size());
+    }
+
+    private Release startAs(String source, Class<?>... consumers) {
+        settings.put("outbox.source", source);
+        return start(consumers);
+    }
+
+    @Test
+    void theCopiesOfAFailingCanaryBlockNothingAfterItsRollback() throws SQLException {
+        Release old = start(Ledger.class);
+        Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
+        deliverOn(canary);
+        Deployed.eventually(() -> database.strings("SELECT id FROM outbox_waiting WHERE attempts > 0")
+                        .size()
+                == ORDERS.size());
+        stop(canary);
+
+        deliverOn(old);
+        old.check();
+        database.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP WHERE available_at IS NOT NULL");
+
+        assertSteps("ledger", 1, 3);
+        assertThat(logged("OUTBOX-369")).isNotEmpty();
+    }
+
+    @Test
+    void aNodeThatCannotKnowTheOthersKeepsSuchCopies() throws SQLException {
+        settings.put("outbox.defaults", "4");
+        Release old = start(Ledger.class);
+        Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
+        deliverOn(canary);
+        canary.node().stopHeartbeats();
+
+        old.node().startHeartbeats();
+
+        Deployed.eventually(() -> database.strings("SELECT id FROM outbox_waiting WHERE error_kind = 'unknown-type'")
+                        .size()
+                == ORDERS.size());
+    }
+
+    /** The clock does not advance, so an event that waited for the canary's queue would wait for good. */
+    @Test
+    void anOldNodeDoesNotWaitForTheCopiesOfACanary() throws SQLException {
+        Release old = start(Ledger.class, Mails.class);
+        Release canary = start(Ledger.class, Mails.class, LedgerOfPayments.class);
+        deliverOn(old);
+        old.node().frozenAt = old.node().nanoTime();
+
+        deliverOn(old);
+
+        old.node().frozenAt = null;
+        canary.node().startHeartbeats();
+        assertSteps("ledger", 1, 2, 3, 4);
+    }
+
+    @Test
+    void aReplayKeepsNoEventOfADroppedTypeThatTheInboxHas() throws SQLException {
+        use(Source.LOOPBACK);
+        Release old = start(Ledger.class, LedgerOfPayments.class);
+        deliverOn(old);
+        stop(old);
+        deploy(Changed.class, Ledger.class);
+
+        EventCriteria history = EventCriteria.in(EventState.PUBLISHED).between(Instant.EPOCH, Instant.MAX);
+        new OperationsDatabase(database.operator, database.schema)
+                .as("olga")
+                .replay(history, Deployed.WHY, progress -> {});
+
+        assertSteps("ledger", 1, 2);
+    }
+
+    @Test
+    void eventsBehindAHealthyCatchUpAreOk() throws SQLException {
+        Release first = start(Ledger.class);
+        deliverOn(first);
+        stop(first);
+        Release next = start(Ledger.class, Mails.class);
+        EventCriteria history =
+                EventCriteria.in(EventState.PUBLISHED).channel("orders").between(Instant.EPOCH, Instant.MAX);
+        new OperationsDatabase(database.operator, database.schema)
+                .as("olga")
+                .catchUp(history, "mailer", Deployed.WHY, progress -> {});
+        database.execute("UPDATE outbox_waiting SET available_at = available_at + INTERVAL '1' HOUR");
+
+        deliverOn(next);
+        Deployed.eventually(() -> database.strings("SELECT id FROM outbox_waiting WHERE error_kind = 'retry-after'")
+                        .size()
+                == ORDERS.size());
+        next.node().stopHeartbeats();
+
+        assertThat(row("orders@mailer").shownState()).isEqualTo("ok");
+        assertThat(row("orders@mailer").status().reason()).startsWith("A catch-up is running");
+    }
+
+    @Test
     void anotherApplicationsGroupGetsNoCopies() throws SQLException {
         use(Source.CONNECTOR);
         Release shop = deploy(Billing.class);
@@ -326,6 +464,7 @@ abstract class RollingReleaseContract extends Releases {
         assertThat(inspection.consumerGaps())
                 .singleElement()
                 .matches(gap -> gap.command().isPresent());
+        assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
     }
 
     private void use(Source source) {

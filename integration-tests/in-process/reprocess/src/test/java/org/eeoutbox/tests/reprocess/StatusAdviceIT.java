@@ -140,7 +140,7 @@ class StatusAdviceIT extends Releases {
                         Cause.NOT_RUNNING,
                         BILLING,
                         broker::killTheService,
-                        "was last seen 20 min ago. Start its application",
+                        "has been silent for 20 min. If that still runs, check its pool",
                         broker::start),
                 incident(
                         Cause.NOT_RUNNING,
@@ -342,6 +342,7 @@ class StatusAdviceIT extends Releases {
         Set<Cause> covered = EnumSet.of(
                 Cause.WRONG_STORE,
                 Cause.GROUP_SHARED,
+                Cause.PUBLISHING_FAILS,
                 Cause.REPLAY_NEEDED,
                 Cause.NEWER_FORMAT,
                 Cause.EXTERNAL,

@@ -93,7 +93,8 @@ class HabitsIT {
     @Test
     void onLiberty() throws IOException {
         server = OpenLiberty.in(directory)
-                .serverXml(Servers.LIBERTY.replace("</featureManager>", "<feature>restfulWS-3.1</feature></featureManager>"))
+                .serverXml(Servers.LIBERTY.replace(
+                        "</featureManager>", "<feature>restfulWS-3.1</feature></featureManager>"))
                 .file("server.env", Files.writeString(directory.resolve("server.env"), variables("")))
                 .dataSource("jdbc/habits", database.url(), postgres.user(), postgres.password())
                 .deploy(war("jdbc/habits"))
