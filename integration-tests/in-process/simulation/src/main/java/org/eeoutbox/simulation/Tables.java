@@ -53,6 +53,7 @@ final class Tables {
             "served",
             "node",
             "node_consumer",
+            "report",
             "call");
 
     private interface Mapper<T> {
