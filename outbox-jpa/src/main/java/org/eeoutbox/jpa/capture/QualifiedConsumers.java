@@ -132,7 +132,7 @@ final class QualifiedConsumers {
                         + fired.getName()
                         + " is fired without it. Qualifiers are not stored, so the consumer would get those events too.",
                 "Declare one event class for each fact, and remove the qualifier.",
-                "remove the qualifier from the consumer",
+                "and the consumer should get all events of that class, only remove its qualifier",
                 refusedFrom);
     }
 }

@@ -142,6 +142,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         } catch (RuntimeException | Error e) {
             failure = e instanceof RuntimeException known ? known : new OutboxCaptureException(describe(e), e);
             registry.setRollbackOnly();
+            JpaProvider.of(em).dropPendingLocks();
         } finally {
             busy = false;
         }

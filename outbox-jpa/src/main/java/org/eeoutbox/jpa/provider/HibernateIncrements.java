@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.provider;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import org.eeoutbox.internal.reflect.Reflection;
 
@@ -16,9 +17,19 @@ final class HibernateIncrements {
     private HibernateIncrements() {}
 
     static void runNow(Object session) throws ReflectiveOperationException {
+        Collection<?> processes = queue(session);
+        for (Object process : Reflection.elements(processes)) {
+            if (Reflection.is(process.getClass(), "org.hibernate.action.internal.EntityIncrementVersionProcess")) {
+                processes.remove(process);
+                Reflection.call(process, "doBeforeTransactionCompletion", session);
+            }
+        }
+    }
+
+    static Collection<?> queue(Object session) throws ReflectiveOperationException {
         Object actions = Reflection.get(session, "getActionQueue");
         if (!(Boolean) Reflection.get(actions, "hasBeforeTransactionActions")) {
-            return;
+            return new ArrayList<>();
         }
         Object owner = actions;
         if (Reflection.fields(actions.getClass()).stream()
@@ -26,12 +37,6 @@ final class HibernateIncrements {
             owner = requireNonNull(Reflection.read(actions, SINCE_7_2));
         }
         Object queue = requireNonNull(Reflection.read(owner, "beforeTransactionProcesses"));
-        Collection<?> processes = (Collection<?>) requireNonNull(Reflection.read(queue, "processes"));
-        for (Object process : Reflection.elements(processes)) {
-            if (Reflection.is(process.getClass(), "org.hibernate.action.internal.EntityIncrementVersionProcess")) {
-                processes.remove(process);
-                Reflection.call(process, "doBeforeTransactionCompletion", session);
-            }
-        }
+        return (Collection<?>) requireNonNull(Reflection.read(queue, "processes"));
     }
 }

@@ -78,6 +78,17 @@ public final class JpaProvider {
         }
     }
 
+    /** Call it when a commit is marked for rollback. The provider's last statements would fail then, and hide the cause. */
+    public void dropPendingLocks() {
+        try {
+            if (product == Product.HIBERNATE) {
+                HibernateIncrements.queue(session).clear();
+            }
+        } catch (ReflectiveOperationException | LinkageError unknownVersion) {
+            // takePendingLocks has logged that.
+        }
+    }
+
     /** The tenant of the persistence context; empty if the unit is not multi-tenant, or no tenant has been chosen yet. */
     public Optional<SessionTenant> tenant() throws ReflectiveOperationException {
         return switch (product) {

@@ -73,7 +73,10 @@ class HabitsIT {
                 .dataSource("java:/jdbc/habits", database.url(), postgres.user(), postgres.password())
                 .deploy(war("java:/jdbc/habits"))
                 .start();
-        check(this::forcedIncrementsDoNotDeadlock, this::nestedTransactionsDoNotExhaustThePool);
+        check(
+                this::forcedIncrementsDoNotDeadlock,
+                this::aVersionConflictKeepsItsException,
+                this::nestedTransactionsDoNotExhaustThePool);
     }
 
     @Test
@@ -151,6 +154,15 @@ class HabitsIT {
                 .allMatch(failure -> failure.contains("Stale"));
         assertThat(database.rows("SELECT version FROM ticket WHERE id = 'shared'"))
                 .containsExactly(Integer.toString(answers.size() - failures.size()));
+    }
+
+    private void aVersionConflictKeepsItsException() {
+        post("open?id=contested");
+
+        assertThat(List.of("OPTIMISTIC_FORCE_INCREMENT", "OPTIMISTIC", "NONE"))
+                .allSatisfy(lock -> assertThat(
+                                post("conflict?id=contested&lock=" + lock).body())
+                        .contains("OptimisticLockException"));
     }
 
     private void nestedTransactionsDoNotExhaustThePool() throws IOException {

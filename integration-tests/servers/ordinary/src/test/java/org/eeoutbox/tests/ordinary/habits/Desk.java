@@ -103,6 +103,19 @@ public class Desk {
             }
             changed.fire(new Changed(id));
         }
+
+        /** Another transaction changes the ticket first. */
+        @Transactional
+        public void loseConflict(String id, LockModeType lock, Runnable other) {
+            em.find(Ticket.class, id, lock).edits++;
+            other.run();
+            changed.fire(new Changed(id));
+        }
+
+        @Transactional(Transactional.TxType.REQUIRES_NEW)
+        public void edit(String id) {
+            em.find(Ticket.class, id).edits++;
+        }
     }
 
     @Inject
@@ -149,8 +162,18 @@ public class Desk {
     @POST
     @Path("change")
     public String change(@QueryParam("id") String id, @QueryParam("forced") boolean forced) {
+        return outcome(() -> service.change(id, forced));
+    }
+
+    @POST
+    @Path("conflict")
+    public String conflict(@QueryParam("id") String id, @QueryParam("lock") LockModeType lock) {
+        return outcome(() -> service.loseConflict(id, lock, () -> service.edit(id)));
+    }
+
+    private static String outcome(Runnable request) {
         try {
-            service.change(id, forced);
+            request.run();
             return "ok";
         } catch (Exception failure) {
             StringBuilder causes = new StringBuilder();
