@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,6 +73,27 @@ class ExistingTestsIT {
                     .content()
                     .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
         }
+    }
+
+    @Test
+    void surefire2DoesNotSkipJunit4TestsInSilence(@TempDir Path directory) throws IOException {
+        String kit = GettingStarted.testKit();
+        Path project = TutorialProject.create(
+                directory,
+                pom -> pom.replace("3.5.2", "2.22.2")
+                        .replace(
+                                "</dependencies>",
+                                kit
+                                        + "<dependency><groupId>junit</groupId><artifactId>junit</artifactId>"
+                                        + "<version>4.13.2</version><scope>test</scope></dependency></dependencies>"));
+        Path tests = Files.createDirectories(project.resolve("src/test/java/shop"));
+        Files.writeString(tests.resolve("OldTest.java"), JUNIT_4);
+        Files.writeString(
+                tests.resolve("NewTest.java"),
+                "package shop; @org.eeoutbox.testing.junit.OutboxTest class NewTest { @org.junit.jupiter.api.Test void runs() {} }");
+        Maven maven = maven(directory);
+
+        assertThatThrownBy(() -> maven.run(project, "test")).hasMessageContaining("such as shop.OldTest, do not run");
     }
 
     /** Installs a clone of the last commit, unless {@code -Doutbox.tests.installed} selects the installed artifacts. */

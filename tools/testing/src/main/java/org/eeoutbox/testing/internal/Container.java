@@ -64,6 +64,9 @@ public final class Container implements AutoCloseable {
         if (appliesAllDeclarations) {
             settings.refuseMisspeltKeys();
         }
+        if (server == null) {
+            settings.refuseUnreadUrl(appliesAllDeclarations);
+        }
         SetupLog.database(server);
         MigrationTargets.check(deployment, testBeans, tables.onServer() || defaults.confinesMigrationsInTests());
         register(config, loader);

@@ -4,12 +4,16 @@ import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.EventClasses;
@@ -17,7 +21,9 @@ import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.discovery.ClassSelector;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 
@@ -26,7 +32,7 @@ import org.junit.platform.launcher.LauncherDiscoveryRequest;
  * silently skip the tests of other frameworks. The kit cannot bring the vintage engine: that fails the whole build beside
  * JUnit 6, and beside a junit:junit older than 4.12.
  */
-public final class MissingEngines implements LauncherDiscoveryListener {
+public final class MissingEngines {
 
     /** The markers are the superclass or the annotations by which the framework knows a test. */
     private record Framework(String name, List<String> markers, String engine, String dependency) {}
@@ -46,16 +52,50 @@ public final class MissingEngines implements LauncherDiscoveryListener {
     /** Static, since a launcher may create a listener for each test class. */
     static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
-    @Override
-    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+    private static volatile boolean checked;
+
+    private MissingEngines() {}
+
+    /** Gradle's console shows only the name of an exception's class. */
+    private static final class TestsAreSkippedAddTheirEngine extends JUnitException {
+        private static final long serialVersionUID = 1;
+
+        TestsAreSkippedAddTheirEngine(String message) {
+            super(message);
+        }
+    }
+
+    /** Examines the classes beside a test if the launcher is too old to load the {@link Listener}, as that of Surefire 2.22 is. */
+    public static void checkBeside(Class<?> test) {
+        CodeSource source = test.getProtectionDomain().getCodeSource();
+        if (!checked && source != null) {
+            check(() -> ReflectionSupport.findAllClassesInClasspathRoot(
+                            URI.create(source.getLocation().toString()),
+                            type -> true,
+                            name -> name.matches(".*(\\.Test[^.$]*|Tests?|TestCase)"))
+                    .stream()
+                    .map(DiscoverySelectors::selectClass));
+        }
+    }
+
+    /** Apart from the check, since an old launcher lacks its interface. */
+    public static final class Listener implements LauncherDiscoveryListener {
+        @Override
+        public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+            check(() -> request.getSelectorsByType(ClassSelector.class).stream());
+        }
+    }
+
+    private static void check(Supplier<Stream<ClassSelector>> tests) {
         for (Framework framework : FRAMEWORKS) {
             if (isPresent(framework.markers().get(0)) && !isPresent(framework.engine())) {
-                request.getSelectorsByType(ClassSelector.class).stream()
+                tests.get()
                         .filter(selector -> isTestOf(framework, selector))
                         .findFirst()
                         .ifPresent(selector -> report(framework, selector.getClassName()));
             }
         }
+        checked = true;
     }
 
     private static void report(Framework framework, String test) {
@@ -63,7 +103,8 @@ public final class MissingEngines implements LauncherDiscoveryListener {
                 + ", do not run: outbox-testing brings the JUnit Platform, which has no engine for them. Add "
                 + framework.dependency() + " as a test dependency.";
         if (failsTheBuild()) {
-            throw new JUnitException(problem + " If another task runs them, exclude them from this one.");
+            throw new TestsAreSkippedAddTheirEngine(
+                    problem + " If another task runs them, exclude them from this one.");
         }
         if (REPORTED.add(framework.name())) {
             Log.named("org.eeoutbox.testing").log(Level.WARNING, "OUTBOX-603 " + problem);

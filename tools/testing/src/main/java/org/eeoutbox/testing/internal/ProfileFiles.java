@@ -7,6 +7,7 @@ import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.internal.config.DefaultSet;
@@ -41,6 +42,14 @@ final class ProfileFiles {
             throw new UncheckedIOException(e);
         }
         return sources;
+    }
+
+    /** The base files, and those of the active profiles. */
+    static List<URL> all(Config config) {
+        Stream<String> profiles = config.getOptionalValues(Config.PROFILE, String.class).orElse(List.of()).stream();
+        return Stream.concat(Stream.of(NAME), profiles.map(profile -> NAME + "-" + profile))
+                .flatMap(name -> Thread.currentThread().getContextClassLoader().resources(name + ".properties"))
+                .toList();
     }
 
     /** The file that takes precedence comes last. */

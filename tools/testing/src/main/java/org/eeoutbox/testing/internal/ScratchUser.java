@@ -83,7 +83,7 @@ final class ScratchUser implements AutoCloseable {
     private ServerLogin create(Sql sql) throws SQLException {
         String user = database.substring(0, LONGEST_NAME);
         // The prefix satisfies password policies.
-        String password = "Aa1!" + UUID.randomUUID();
+        String password = "AAAAaaaa1111!!!!" + UUID.randomUUID();
         // With the host '%', an anonymous user of localhost would take precedence.
         String host =
                 sql.strings("SELECT QUOTE(SUBSTRING_INDEX(USER(), '@', -1))").get(0);

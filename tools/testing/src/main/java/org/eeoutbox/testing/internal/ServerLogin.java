@@ -107,7 +107,10 @@ public final class ServerLogin {
                 : "CREATE USER outbox_tester IDENTIFIED BY '<password>';"
                         + " GRANT ALL ON `outbox\\_test\\_%`.* TO outbox_tester;";
         return "Create a user only for tests, as an administrator: " + statements + " Then name it in " + origin
-                + (isPostgres() ? "." : ", and leave the database's name out of the URL.");
+                + (isPostgres() ? "." : ", and leave the database's name out of the URL.")
+                + (product.equals("mysql")
+                        ? " With partial_revokes, MySQL ignores that pattern, so name a user who may create databases and users instead."
+                        : "");
     }
 
     /** The first schema of a PostgreSQL URL's search path, as an SQL identifier. */

@@ -1,11 +1,17 @@
 package org.eeoutbox.testing.internal;
 
 import io.smallrye.config.PropertiesConfigSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -34,6 +40,9 @@ public final class TestConfiguration {
 
     /** Encrypts sensitive events if the application gets its key only in production. */
     private static final String OWN_KEY = "kit:" + randomKey();
+
+    private static final Pattern NAMES_URL =
+            Pattern.compile("(?i)^\\s*(export\\s+|[%_]?test[._])?outbox[._]testing[._]database[._]url[\\s=:]*[^\\s=:]");
 
     private static final int ABOVE_SYSTEM_PROPERTIES = 1000;
 
@@ -65,6 +74,36 @@ public final class TestConfiguration {
                     }
                 }
             }
+        }
+    }
+
+    /** Call it before H2 is used. Refuses a file in which a person would read a database's URL, and the configuration reads none. */
+    void refuseUnreadUrl(boolean strict) throws IOException {
+        String key = Setting.TESTING_DATABASE_URL.key();
+        if (declared.getConfigValue(key).getRawValue() != null) {
+            return;
+        }
+        for (URL file : ProfileFiles.all(declared)) {
+            // A key that can be read is off on purpose, by a profile, or has been reported with its file.
+            if (!Collections.disjoint(
+                    new PropertiesConfigSource(file, 0).getPropertyNames(), List.of(key, "%test." + key))) {
+                continue;
+            }
+            try (InputStream in = file.openStream()) {
+                // What remains is the same in UTF-8, UTF-16 and Latin-1.
+                String ascii =
+                        new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replaceAll("[^\\r\\n\\t -~]", "");
+                if (ascii.lines().noneMatch(NAMES_URL.asPredicate())) {
+                    continue;
+                }
+            }
+            String problem =
+                    "the database in " + file + ", whose key is not read. Save that file as UTF-8 without a byte order"
+                            + " mark and with ordinary line ends, and type the key again as '" + key + "'";
+            if (strict) {
+                throw new OutboxConfigurationException("The test would run on H2, and not on " + problem + ".");
+            }
+            SetupLog.ignored(problem);
         }
     }
 

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.internal.InjectedComponents;
+import org.eeoutbox.testing.internal.MissingEngines;
 import org.eeoutbox.testing.internal.ServerLogin;
 import org.eeoutbox.testing.internal.TestBeans;
 import org.eeoutbox.testing.internal.TestConfiguration;
@@ -46,6 +47,7 @@ final class OutboxTestExtension
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, SQLException {
+        MissingEngines.checkBeside(context.getRequiredTestClass());
         TestSettings settings = TestSettings.of(testClasses(context));
         List<TestProducer> producers = producers(context, settings.config());
         if (producers.isEmpty()) {

@@ -2,10 +2,13 @@ package org.eeoutbox.testing.junit;
 
 import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
 
+import java.lang.annotation.Annotation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
@@ -55,9 +58,19 @@ record TestSettings(Map<String, String> config, @Nullable Class<? extends TestDa
 
     private static Optional<OutboxTest> nearestWithDatabase(Class<?> test) {
         return EventClasses.hierarchy(test).stream()
-                .flatMap(type -> findAnnotation(type, OutboxTest.class).stream())
+                .flatMap(type -> declaredOn(type, new HashSet<>()))
                 .filter(TestSettings::namesDatabase)
                 .findFirst();
+    }
+
+    /** A type's own annotation comes before those that its other annotations bring. */
+    private static Stream<OutboxTest> declaredOn(Class<?> type, Set<Class<?>> visited) {
+        return Stream.concat(
+                Stream.ofNullable(type.getDeclaredAnnotation(OutboxTest.class)),
+                Stream.of(type.getDeclaredAnnotations())
+                        .map(Annotation::annotationType)
+                        .filter(visited::add)
+                        .flatMap(each -> declaredOn(each, visited)));
     }
 
     private static boolean namesDatabase(OutboxTest test) {

@@ -1,5 +1,8 @@
 package org.eeoutbox.tests.kit;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -20,7 +23,9 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestDatabase;
@@ -30,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -69,7 +76,7 @@ class DatabaseChoiceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {BelowStarted.class, BelowConfigured.class, WithInterface.class})
+    @ValueSource(classes = {BelowStarted.class, BelowConfigured.class, WithInterface.class, BesideItsAnnotation.class})
     void aSubclassWithItsOwnAnnotationInheritsTheDatabase(Class<?> test) throws Throwable {
         assertThat(databaseOf(test, 5)).isEqualTo("PostgreSQL");
     }
@@ -115,6 +122,55 @@ class DatabaseChoiceIT {
 
         assertThatThrownBy(() -> databaseOf(Plain.class, 5))
                 .hasMessageContainingAll(key, "did you mean 'outbox.testing.");
+    }
+
+    static Stream<Arguments> damagedFiles() {
+        String line = "outbox.testing.database.url=${shop.url}";
+        List<byte[]> contents = List.of(
+                ("\uFEFF" + line).getBytes(UTF_8),
+                ("\u00A0" + line.replace("=", "\u00A0=\u00A0")).getBytes(UTF_8),
+                line.getBytes(UTF_16),
+                line.getBytes(UTF_16LE),
+                ("# The tests' database\r" + line + "\r").getBytes(UTF_8),
+                ("test." + line).getBytes(UTF_8),
+                "OUTBOX_TESTING_DATABASE_URL=${shop.url}".getBytes(UTF_8));
+        return Stream.of("microprofile-config.properties", "microprofile-config-test.properties")
+                .flatMap(file -> contents.stream().map(content -> Arguments.of(file, content)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("damagedFiles")
+    void aDamagedFileLeadsToItsDatabaseOrFails(String file, byte[] content) throws Throwable {
+        Files.write(Files.createDirectories(testResources.resolve("META-INF")).resolve(file), content);
+        String outcome;
+        try {
+            outcome = databaseOf(Plain.class, 5);
+        } catch (OutboxConfigurationException refusal) {
+            outcome = refusal.getMessage();
+        }
+
+        assertThat(outcome).matches("PostgreSQL|.*'outbox.testing.database.url'.*");
+    }
+
+    @Test
+    void set4WarnsOfADamagedFile() throws Throwable {
+        write("microprofile-config.properties", "test.outbox.testing.database.url=${shop.url}");
+
+        assertThat(databaseOf(Plain.class, 4)).isEqualTo("H2");
+        assertThat(LOG).anyMatch(line -> line.matches("OUTBOX-118 .*whose key is not read.*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "#outbox.testing.database.url=${shop.url}",
+                "%ci.outbox.testing.database.url=${shop.url}",
+                "outbox.testing.database.url=${DATABASE_OF_CI:}"
+            })
+    void aUrlThatIsMeantToBeOffLeavesH2(String line) throws Throwable {
+        write("microprofile-config.properties", line);
+
+        assertThat(databaseOf(Plain.class, 5)).isEqualTo("H2");
     }
 
     @Test
@@ -207,4 +263,8 @@ class DatabaseChoiceIT {
 
     @OutboxTest(beans = Shop.class)
     static class WithInterface extends Plain implements OnPostgres {}
+
+    @PostgresTest
+    @OutboxTest(beans = Shop.class, config = "outbox.attempts.max=1")
+    static class BesideItsAnnotation extends Plain {}
 }

@@ -108,7 +108,7 @@ abstract class ScratchLoginContract extends ScratchDatabaseContract {
         placeAnOrder(Map.of(DEFAULTS, "4"), NamesADefiner.class);
     }
 
-    private Map<String, String> asTheApplication(String set) {
+    Map<String, String> asTheApplication(String set) {
         String url = server.jdbcUrl().replace("/test", "/shop");
         return Map.of(DEFAULTS, set, URL, url, USER, "shop", PASSWORD, "s3cret");
     }
