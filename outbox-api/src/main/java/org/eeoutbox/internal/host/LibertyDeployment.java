@@ -1,9 +1,12 @@
 package org.eeoutbox.internal.host;
 
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 
@@ -25,6 +28,9 @@ public final class LibertyDeployment {
             "servlet-6.0",
             "jakarta.servlet.ServletContainerInitializer");
 
+    private static final Map<String, String> IN_EE_11 = Map.of(
+            "concurrent-3.0", "concurrent-3.1", "persistence-3.1", "persistence-3.2", "servlet-6.0", "servlet-6.1");
+
     private LibertyDeployment() {}
 
     /** The features that the outbox and its relay need, and that the server lacks. */
@@ -45,7 +51,13 @@ public final class LibertyDeployment {
         if (missing.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("Add <feature>" + String.join("</feature> <feature>", missing)
+        Map<String, String> renamed = isVisible("jakarta.enterprise.invoke.Invoker") ? IN_EE_11 : Map.of();
+        return Optional.of("Add <feature>"
+                + String.join(
+                        "</feature> <feature>",
+                        missing.stream()
+                                .map(name -> renamed.getOrDefault(name, name))
+                                .toList())
                 + "</feature> to Open Liberty's server.xml.");
     }
 
@@ -69,12 +81,22 @@ public final class LibertyDeployment {
         try {
             Class<?> type = Reflection.load("org.jboss.weld.ejb.spi.EjbServices", beans);
             Object ejbs = Reflection.call(Reflection.get(beans, "getServices"), "get", type);
-            if (ejbs != null) {
+            if (ejbs != null && !hasOverlappingNames()) {
                 Reflection.call(ejbs, "cleanup");
             }
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (ReflectiveOperationException | JMException | RuntimeException e) {
             // The next deployment notices the old classes, and asks for a restart.
             Log.named("org.eeoutbox.config").log(System.Logger.Level.DEBUG, "Could not release the EJBs.", e);
         }
+    }
+
+    /** Liberty's cleanup also drops the EJBs of each application whose name begins with this one's, which is not known yet. */
+    private static boolean hasOverlappingNames() throws JMException {
+        var all = new ObjectName("WebSphere:service=com.ibm.websphere.application.ApplicationMBean,*");
+        List<String> names = ManagementFactory.getPlatformMBeanServer().queryNames(all, null).stream()
+                .map(each -> each.getKeyProperty("name"))
+                .toList();
+        return names.stream()
+                .anyMatch(name -> names.stream().anyMatch(other -> !other.equals(name) && other.startsWith(name)));
     }
 }

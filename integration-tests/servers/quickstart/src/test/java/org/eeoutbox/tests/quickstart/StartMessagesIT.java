@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.AppServer;
+import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -119,6 +122,27 @@ class StartMessagesIT {
                     .doesNotContain("'outbox.relay'");
             assertThat(server.tryDeploy(corrected.withResource("edited.txt", "").path()))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void libertyKeepsTheEjbsOfAnApplicationWhoseNameBeginsWithARefusedOnes() throws Exception {
+        Path admin = Files.copy(GettingStarted.LOCAL_WAR, directory.resolve("shop-admin.war"));
+        try (AppServer server = Server.liberty(directory, xml -> xml)
+                .deploy(War.copy(admin, Files.createDirectory(directory.resolve("admin")))
+                        .withClass(Desk.class)
+                        .path())
+                .start()) {
+            War refused = War.copy(GettingStarted.LOCAL_WAR, directory)
+                    .withResource("META-INF/microprofile-config.properties", "outbox.shards=many");
+            assertThat(drop(server, refused)).contains("outbox.shards");
+
+            HttpRequest request = HttpRequest.newBuilder(server.uri().resolve("shop-admin/api/desk"))
+                    .build();
+            assertThat(Http.client()
+                            .send(request, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .isEqualTo("open");
         }
     }
 
