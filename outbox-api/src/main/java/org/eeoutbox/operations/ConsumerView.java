@@ -97,4 +97,13 @@ public interface ConsumerView {
      * @return newest first
      */
     List<AuditEntry> actions();
+
+    /**
+     * Tells whether the outbox calls this consumer itself, and can therefore reprocess events for it.
+     *
+     * @return false for one that only uses the inbox, such as a message-driven bean
+     */
+    default boolean typed() {
+        return true;
+    }
 }

@@ -23,12 +23,14 @@ final class JmsChannel implements BoundChannel {
 
     private final JmsSettings settings;
     private final DestinationTemplate destination;
+    private final QueueDurability durability;
     private @Nullable FutureTask<Boolean> probe;
     private @Nullable Thread probeThread;
 
     JmsChannel(JmsSettings settings, DestinationTemplate destination) {
         this.settings = settings;
         this.destination = destination;
+        this.durability = new QueueDurability(settings);
     }
 
     @Override
@@ -86,6 +88,11 @@ final class JmsChannel implements BoundChannel {
     @Override
     public Optional<DestinationTemplate> template() {
         return Optional.of(destination);
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return durability.warning();
     }
 
     @Override

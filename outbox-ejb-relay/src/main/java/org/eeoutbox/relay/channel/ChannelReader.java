@@ -65,11 +65,14 @@ final class ChannelReader {
         String key = properties.key(ChannelProperties.CONNECTOR);
         String connector = properties
                 .value(ChannelProperties.CONNECTOR)
-                .orElseThrow(() -> new OutboxConfigurationException(
-                        "Events are published on the channel '" + channel + "', which has no connector: set '" + key
-                                + "', such as outbox-kafka, add an @Incoming"
-                                + " consumer for local delivery, or give the events another"
-                                + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."));
+                .orElseThrow(
+                        () -> new OutboxConfigurationException(
+                                "Events are published on the channel '" + channel + "', which has no connector: set '"
+                                        + key
+                                        + "', such as outbox-kafka, add an @Incoming"
+                                        + " consumer for local delivery, or give the events another"
+                                        + " channel: in @Outboxed, in 'outbox.event...', or with 'outbox.default-channel'."
+                                        + " If you have removed their last consumer, stop firing them, and remove their @Outboxed and the channel's keys."));
         boolean withDefaults = takesDefaults.test(connector);
         if (!withDefaults) {
             requireListed(MessagingKeys.channel(channel), key);

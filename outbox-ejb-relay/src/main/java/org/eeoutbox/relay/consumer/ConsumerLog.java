@@ -109,7 +109,7 @@ public enum ConsumerLog implements LogMessage {
     METHOD_GONE(
             369,
             Level.WARNING,
-            "Skipped event %s of channel '%s' for the consumer '%s', since no running node has the method for which it was parked. If that method returns, 'outboxctl catch-up' delivers your own events to it."),
+            "Skipped event %s of channel '%s' for the consumer '%s', since no running node has the method for which it was parked. It has had no effect, even if OUTBOX-362 follows. If that method returns, 'outboxctl catch-up' delivers your own events to it."),
     PAUSED(370, Level.INFO, "The consumer '%s' of channel '%s' is paused on this node. %s until it is resumed."),
     RESUMED(371, Level.INFO, "The consumer '%s' of channel '%s' is resumed on this node."),
     FOREIGN_PAUSE(

@@ -41,7 +41,8 @@ public final class ConsumerMistakes {
                     "The consumers of channel '" + channel + "' read the queue '" + queue
                             + "', to which this application"
                             + " publishes. If another service reads it too, each gets only a part of the events.",
-                    "Publish to a topic, with '" + reader.outgoing(channel).key(attribute + "-type") + "=topic'.",
+                    "Publish to a topic, with '" + reader.outgoing(channel).key(attribute + "-type") + "=topic'."
+                            + " To leave the queue to a message-driven bean, fire a second event on a channel without a connector; see 'From a JMS send to the outbox'.",
                     "and nobody else reads the queue, set '" + keys.prefix() + attribute + "=" + queue + "'");
         });
     }

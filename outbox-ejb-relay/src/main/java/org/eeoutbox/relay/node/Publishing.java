@@ -71,11 +71,15 @@ final class Publishing {
                 host::isSuspended);
         var details = new BacklogDetails(plan::isLocal, figures.backlog()::of, this::isolation);
         vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, details, surroundings);
-        vitals.include(stores::trouble);
+        vitals.include(channel -> stores.trouble(channel).or(() -> warning(channel)));
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
         pace = new HeartbeatPolling(host::nanoTime);
         unserved =
                 new UnservedEvents(parts.stores().orElse(null), plan.channels(), settings.heartbeat(), host::nanoTime);
+    }
+
+    private Optional<String> warning(String channel) {
+        return plan.bound(channel).flatMap(BoundChannel::warning);
     }
 
     private Isolation isolation(String ownChannel) {
@@ -205,6 +209,7 @@ final class Publishing {
                 delivery.ifPresent(DeliveryEngine::refreshFormerChannels);
             }
             stores.tick(pace.isDue());
+            plan.channels().forEach(this::warning);
             if (!pace.isFailing()) {
                 unserved.checkIfDue();
             }

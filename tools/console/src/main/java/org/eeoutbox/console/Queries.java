@@ -9,8 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
@@ -98,7 +100,7 @@ record Queries(Backend backend) {
 
     record Parked(String consumer, String channel, ChannelStatus status) {}
 
-    record Deliveries(String name, boolean failing, Map<String, Long> counts) {}
+    record Deliveries(String name, boolean failing, boolean failedElsewhere, Map<String, Long> counts) {}
 
     Record run(Query query, Parameters in) {
         return switch (query) {
@@ -249,9 +251,6 @@ record Queries(Backend backend) {
     }
 
     private Consumers consumers() {
-        List<Deliveries> node = backend.inboxes.stream()
-                .flatMap(inbox -> inbox.consumers().stream().sorted().map(name -> deliveries(inbox, name)))
-                .toList();
         List<SlowCall> slow = backend.relay.slowCalls();
         List<Parked> parked = new ArrayList<>();
         try {
@@ -259,17 +258,31 @@ record Queries(Backend backend) {
                 ParkingChannel.parse(status.name())
                         .ifPresent(name -> parked.add(new Parked(name.consumer(), name.channel(), status)));
             }
-            return new Consumers(backend.inspection.consumers(), Optional.empty(), node, slow, parked);
+            Set<String> typed = backend.inspection.consumersByChannel().values().stream()
+                    .flatMap(List::stream)
+                    .collect(Collectors.toSet());
+            return new Consumers(
+                    backend.inspection.consumers(), Optional.empty(), deliveries(typed::contains), slow, parked);
         } catch (OutboxStoreException e) {
-            return new Consumers(List.of(), Optional.of(HttpError.of(e).detail), node, slow, parked);
+            return new Consumers(
+                    List.of(), Optional.of(HttpError.of(e).detail), deliveries(name -> true), slow, parked);
         }
     }
 
-    private static Deliveries deliveries(InboxCounts inbox, String name) {
+    private List<Deliveries> deliveries(Predicate<String> typed) {
+        return backend.inboxes.stream()
+                .flatMap(inbox ->
+                        inbox.consumers().stream().sorted().map(name -> deliveries(inbox, name, typed.test(name))))
+                .toList();
+    }
+
+    /** Only a typed consumer's failed events stay in the outbox, so a later success does not show that another one is well. */
+    private static Deliveries deliveries(InboxCounts inbox, String name, boolean typed) {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (InboxCounts.Kind kind : InboxCounts.Kind.values()) {
             counts.put(kind.name().toLowerCase(Locale.ROOT), inbox.count(name, kind));
         }
-        return new Deliveries(name, inbox.isFailing(name), counts);
+        return new Deliveries(
+                name, inbox.isFailing(name), !typed && inbox.count(name, InboxCounts.Kind.FAILED) > 0, counts);
     }
 }

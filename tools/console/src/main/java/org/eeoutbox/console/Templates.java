@@ -140,7 +140,8 @@ final class Templates {
             } else if (context instanceof AggregateRef && name.equals("query")) {
                 return (value, key) -> query((AggregateRef) value);
             } else if (context instanceof ConsumerView && name.equals("mayReprocess")) {
-                return (value, key) -> REPROCESSABLE.contains(((ConsumerView) value).state());
+                return (value, key) ->
+                        ((ConsumerView) value).typed() && REPROCESSABLE.contains(((ConsumerView) value).state());
             } else if (context instanceof EventInfo && name.equals("failed")) {
                 return (value, key) -> ((EventInfo) value).hasFailed();
             } else if (context instanceof EventInfo && name.equals("plainId")) {

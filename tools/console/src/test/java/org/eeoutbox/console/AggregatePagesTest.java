@@ -206,6 +206,20 @@ class AggregatePagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void aMessageDrivenBeanIsNotOfferedReprocessing() {
+        parkOrder42();
+        TABLES.sql("DELETE FROM outbox_consumer WHERE consumer = 'shipping'");
+
+        Reply page = search(OPERATOR, "42");
+        Reply refusal = OPERATOR.submit(
+                OPERATOR.get("reprocess?id=" + Tables.PUBLISHED), Map.of("consumer", "shipping", "reason", "r"));
+
+        assertThat(states(page)).contains("shipping processed");
+        assertThat(page.html().select("a:contains(Reprocess)")).isEmpty();
+        assertThat(refusal.text()).contains("dead-letter queue", "outboxctl replay");
+    }
+
+    @Test
     void aRefusedReprocessingOffersNoConfirmation() {
         parkOrder42();
 

@@ -65,6 +65,13 @@ class ConsumerPagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void theFailuresOfAMessageDrivenBeanLeadToItsDeadLetters() {
+        assertThat(VIEWER.get("consumers").html().select(".notice").text())
+                .contains("only the inbox", "dead-letter queue")
+                .doesNotContain("quarantined");
+    }
+
+    @Test
     void theOverviewShowsStalledConsumersAlthoughTheTablesAreInOrder() {
         TABLES.postpone("running", "running");
         letTheNodePublish();

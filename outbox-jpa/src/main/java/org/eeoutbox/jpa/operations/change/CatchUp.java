@@ -118,11 +118,11 @@ public final class CatchUp {
                         .filter(each ->
                                 each.channel().equals(channel) && each.name().equals(consumer))
                         .findFirst()
-                        .orElseThrow(
-                                () -> new OutboxOperationException(
-                                        "No running relay has the consumer '" + consumer + "' of the channel '"
-                                                + channel
-                                                + "'. Check both names, and that its application runs and publishes that channel."));
+                        .orElseThrow(() -> new OutboxOperationException(
+                                "No running relay has the consumer '" + consumer + "' of the channel '"
+                                        + channel
+                                        + "'. Check both names, and that its application runs and publishes that channel. "
+                                        + Reprocess.OTHER_CONSUMERS));
         if (!served.idempotent() || new RolloutTable(sql).hasEffectsWithoutKeys(channel, consumer)) {
             throw new OutboxOperationException("The consumer '" + consumer
                     + "' has run without @Idempotent or with a @Fallback, so the inbox does not show which events it has missed."

@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a consumer can process an event again, and stores the {@link ReprocessRequest}. Used for one transaction. */
 public final class Reprocess {
 
+    static final String OTHER_CONSUMERS =
+            "A message-driven bean gets only the inbox: its failed messages are in the broker's"
+                    + " dead-letter queue, and 'outboxctl replay' sends their events again.";
+
     private static final int MAX_LISTED = 20;
 
     /** Ends the decision before anything has been written. */
@@ -122,7 +126,7 @@ public final class Reprocess {
                     + Liveness.CONSUMER_VALIDITY.toMinutes() + " minutes" + (others.isEmpty() ? "" : ", only " + others)
                     + ". A relay of this release offers the typed consumers of its own channels, and all with"
                     + " on-failure=park. Check the name, that its application runs, and that roles.sql was run after"
-                    + " the migration.");
+                    + " the migration. " + OTHER_CONSUMERS);
         }
         return named;
     }

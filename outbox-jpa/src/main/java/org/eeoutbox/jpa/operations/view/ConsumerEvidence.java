@@ -24,7 +24,8 @@ import org.eeoutbox.operations.EventState;
  * @param named whether the error in the event's own row is this consumer's
  * @param stackTraces by row
  */
-record ConsumerEvidence(String name, EventFacts event, boolean named, boolean ofTenant, Map<UUID, String> stackTraces) {
+record ConsumerEvidence(
+        String name, EventFacts event, boolean named, boolean ofTenant, boolean typed, Map<UUID, String> stackTraces) {
 
     /** The event's rows on the consumer's own channel, and the operations there, newest first. */
     record Traces(List<LinkedRow> rows, List<AuditRecord> actions) {
@@ -145,7 +146,8 @@ record ConsumerEvidence(String name, EventFacts event, boolean named, boolean of
                 copy.map(LinkedRow::info),
                 conclusion.row().flatMap(LinkedRow::blockedBy),
                 reprocessing,
-                actions.stream().map(AuditRecord::entry).toList());
+                actions.stream().map(AuditRecord::entry).toList(),
+                typed);
     }
 
     private Conclusion conclude(Finding inbox, Traces copies) {

@@ -204,7 +204,12 @@ final class EventDescriber {
                             .filter(action -> name.equals(parkedFor.get(action.channel())))
                             .toList());
             ConsumerEvidence facts = new ConsumerEvidence(
-                    name, event, failed.equals(Optional.of(name)), tenant.isPresent(), stackTraces);
+                    name,
+                    event,
+                    failed.equals(Optional.of(name)),
+                    tenant.isPresent(),
+                    parkedFor.containsValue(name) || subscriptions.mayBeTyped(name),
+                    stackTraces);
             Optional<ConsumerView> reprocessing = event.requests().stream()
                     .filter(request -> !traces.only(request::equals).isEmpty())
                     .findFirst()

@@ -55,9 +55,12 @@ record StatusCommands(
 
     /** A silent node may still run. */
     List<Suggestion> forget() {
-        return !requireNonNull(row.reported().missing()).node().stopped()
-                ? List.of()
-                : List.of(preview("if it was removed", "forget " + subject(), "removed on purpose"));
+        if (!requireNonNull(row.reported().missing()).node().stopped()) {
+            return List.of();
+        }
+        Suggestion forget = preview("if it was removed", "forget " + subject(), "removed on purpose");
+        boolean hasEvents = row.own().oldest() != null || row.own().holdsEventsBack();
+        return hasEvents ? List.of(forget, discard("then, for its parked events", "")) : List.of(forget);
     }
 
     List<Suggestion> discardAll() {

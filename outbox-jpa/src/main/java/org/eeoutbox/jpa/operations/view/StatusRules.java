@@ -45,7 +45,7 @@ final class StatusRules {
                             StatusCommands::replayLater),
             when(row -> row.reported().missing() != null)
                     .then(Cause.NOT_RUNNING, REPORTED_UNSERVED, StatusAdvice::notRunning, StatusCommands::forget),
-            when(row -> row.own().isLate() && row.isOfAbsentConsumer())
+            when(row -> (row.own().isLate() || row.own().holdsEventsBack()) && row.isOfAbsentConsumer())
                     .then(Cause.CONSUMER_REMOVED, STRANDED, StatusAdvice::stranded, StatusCommands::discardAll),
             when(row -> row.own().calls().stopped() != null)
                     .then(Cause.CONSUMER_STOPPED, DEGRADED, StatusAdvice::stopped),

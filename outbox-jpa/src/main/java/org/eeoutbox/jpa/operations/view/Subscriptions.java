@@ -59,6 +59,12 @@ final class Subscriptions {
         return !own.isEmpty() && own.stream().noneMatch(each -> each.mayTake(type));
     }
 
+    /** Whether a relay has had a consumer, or may have. */
+    boolean mayBeTyped(String consumer) {
+        return !lookup.canRead("outbox_consumer")
+                || registered.stream().anyMatch(each -> each.name().equals(consumer));
+    }
+
     /** Whether a consumer is known to leave no keys. */
     boolean lacksInbox(String consumer) {
         List<Entry> own =

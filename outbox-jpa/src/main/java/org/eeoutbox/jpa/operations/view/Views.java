@@ -80,7 +80,8 @@ public final class Views {
             Optional<EventInfo> copy,
             Optional<UUID> blockedBy,
             Optional<ConsumerView> reprocessing,
-            List<AuditEntry> actions)
+            List<AuditEntry> actions,
+            boolean typed)
             implements ConsumerView {}
 
     /** A {@link SearchResult}. */

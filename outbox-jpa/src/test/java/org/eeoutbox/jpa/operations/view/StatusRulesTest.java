@@ -60,6 +60,7 @@ class StatusRulesTest {
             consumer | missing                        | NOT_RUNNING         | unserved
             consumer | missing, late                  | NOT_RUNNING         | unserved
             consumer | removed, late                  | CONSUMER_REMOVED    | unserved
+            consumer | removed, IOException, blocked  | CONSUMER_REMOVED    | unserved
             consumer | removed, behind                | NONE                | ok
             consumer | stuck calls                    | CONSUMER_STOPPED    | degraded
             consumer | NOT_RECEIVING                  | NOT_RECEIVING       | degraded

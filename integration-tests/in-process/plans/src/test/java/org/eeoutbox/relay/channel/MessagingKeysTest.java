@@ -302,7 +302,8 @@ class MessagingKeysTest {
                         .plan()
                         .problems())
                 .singleElement()
-                .satisfies(problem -> assertThat(problem).hasMessageContaining("which has no connector: set"));
+                .satisfies(problem ->
+                        assertThat(problem).hasMessageContainingAll("which has no connector: set", "stop firing them"));
     }
 
     @ParameterizedTest

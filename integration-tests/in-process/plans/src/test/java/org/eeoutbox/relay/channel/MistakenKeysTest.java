@@ -133,6 +133,7 @@ class MistakenKeysTest {
         String meant = "mp.messaging.incoming.orders-loopback.destination=jms/orders";
         String topic = "mp.messaging.outgoing.orders.destination-type=topic";
         assertMistake(JMS.strip(), "each gets only a part", meant, topic);
+        assertThat(warnings(3, JMS.strip())).singleElement().asString().contains("fire a second event");
 
         assertSilent(JMS + meant);
         assertSilent(JMS + "MP_MESSAGING_INCOMING_ORDERS_LOOPBACK_DESTINATION=jms/orders");
