@@ -24,6 +24,8 @@ class EveryGuideTest {
             "integration-tests/releases GuideIT",
             "guide/08-production.md",
             "integration-tests/releases GuideIT",
+            "guide/from-jms.md",
+            "connectors/jms FromJmsIT",
             "topics/quarkus.md",
             "integration-tests/servers/quarkus QuarkusPageIT",
             "topics/tenants/database.md",

@@ -1,0 +1,5 @@
+package shop;
+
+import java.math.BigDecimal;
+
+public record OrderPlaced(String orderId, BigDecimal total) {}
