@@ -137,12 +137,16 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         if (commitStart.isEmpty()) {
             commitStart = OptionalLong.of(System.nanoTime());
         }
+        JpaProvider provider = null;
         try {
+            provider = JpaProvider.of(em);
             writeUntilNothingNewIsFired();
         } catch (RuntimeException | Error e) {
             failure = e instanceof RuntimeException known ? known : new OutboxCaptureException(describe(e), e);
             registry.setRollbackOnly();
-            JpaProvider.of(em).dropPendingLocks();
+            if (provider != null) {
+                provider.dropPendingLocks();
+            }
         } finally {
             busy = false;
         }
