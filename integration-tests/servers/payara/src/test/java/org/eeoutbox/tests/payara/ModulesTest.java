@@ -34,6 +34,7 @@ class ModulesTest {
                     "org.eeoutbox.operations",
                     "java..",
                     "javax.crypto..",
+                    "javax.management",
                     "javax.sql",
                     "jakarta..",
                     "org.eclipse.microprofile..");
