@@ -12,11 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.schema.SchemaFeature;
@@ -103,8 +105,16 @@ public final class UnservedChannels {
      * Empty if the table is missing or access is denied.
      */
     private Map<String, Boolean> renew(Set<String> served, Duration validity) {
-        return runner.commit(
-                FAILURE, sql -> SchemaFeature.ROLLOUTS.ifUsable(sql, any -> renew(sql, served, validity), Map.of()));
+        // The transaction has nothing else to keep, so it needs no savepoint.
+        try {
+            return runner.commit(
+                    FAILURE, sql -> SchemaFeature.ROLLOUTS.isInstalled(sql) ? renew(sql, served, validity) : Map.of());
+        } catch (OutboxStoreException e) {
+            if (e.getCause() instanceof SQLException cause && SqlErrors.isDenied(cause)) {
+                return Map.of();
+            }
+            throw e;
+        }
     }
 
     private static Map<String, Boolean> renew(Sql sql, Set<String> served, Duration validity) throws SQLException {
