@@ -70,7 +70,8 @@ public final class CallAdmission {
             return Answer.HOLD_BACK;
         }
         if (retriesHaveTheirShare(turn, now)) {
-            return Answer.DEFER;
+            // A retry that waits in memory keeps its claim, and with it the first calls of parked events.
+            return state.parksEvents() ? Answer.HOLD_BACK : Answer.DEFER;
         }
         if (running.size() < limits.concurrency() && !needsPool(turn.consumer, now)) {
             return Answer.BEGIN; // Rules 1 and 2 refuse nothing below this number.
@@ -154,19 +155,19 @@ public final class CallAdmission {
     /** Rule 4: while retries fail slowly, they leave half of the calls to new events. */
     private boolean retriesHaveTheirShare(ConsumerTurn turn, long now) {
         CallHistory history = turn.subject.isRetry() ? turn.history() : null;
-        return history != null
-                && history.failsSlowly
-                && limits.concurrency() > 1
-                && 2
-                                * select(running, call -> call.isLike(turn) && !call.isSlow(now))
-                                        .size()
-                        >= limits.concurrency();
+        if (history == null || !history.failsSlowly || limits.concurrency() == 1) {
+            return false;
+        }
+        int retries =
+                select(running, call -> call.isLike(turn) && !call.isSlow(now)).size();
+        return 2 * retries >= limits.concurrency();
     }
 
-    /** Rule 4: a new event, and with it the channel's other consumers, must not wait for slow retries. */
-    private static boolean isBehindRetries(ConsumerTurn turn, List<ConsumerTurn> young) {
-        return !turn.subject.isCopy()
-                && young.stream().anyMatch(call -> call.onDedicatedThread && call.subject.isRetry());
+    /** Rule 4: a new event, and with it the channel's other consumers, must not wait for slow retries that have most of the calls. */
+    private boolean isBehindRetries(ConsumerTurn turn, List<ConsumerTurn> young) {
+        int retries = select(young, call -> call.onDedicatedThread && call.subject.isRetry())
+                .size();
+        return !turn.subject.isCopy() && 2 * retries > limits.concurrency();
     }
 
     /** Rule 5: a further call must leave free connections for the application. Logs a lasting shortage. */

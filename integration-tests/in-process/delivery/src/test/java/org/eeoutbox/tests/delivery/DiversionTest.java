@@ -180,7 +180,7 @@ class DiversionTest extends SickConsumerCase {
     }
 
     @Test
-    void parkedEventsThatFailSlowlyDelayOnlyTheirOwnConsumerAndOnlyUntilSlowAfter() {
+    void parkedEventsThatFailSlowlyDelayNoConsumer() {
         node = nodes.start();
         List<String> poison = aggregates("poison", 10);
         SickConsumers.service = (event, metadata) -> {
@@ -199,14 +199,15 @@ class DiversionTest extends SickConsumerCase {
                 throw new HttpTimeoutException("request timed out");
             }
         };
-        passTimeUntil(Duration.ZERO, () -> answer.getQueueLength() == 2);
+        passTimeUntil(Duration.ZERO, () -> answer.getQueueLength() == 1);
 
         fire("orders", MANY, 1);
 
         awaitShipped(events(MANY, 1));
-        assertThat(RUNNING).as("calls that are not slow yet").hasValue(2);
-        nodes.advance(Duration.ofMinutes(5));
         eventually().untilAsserted(() -> assertThat(billed()).containsExactlyInAnyOrderElementsOf(events(MANY, 1)));
+        assertThat(answer.getQueueLength())
+                .as("retries, which get half of the calls")
+                .isEqualTo(1);
         recover();
         passTimeUntil(Duration.ofSeconds(10), () -> billed().size() == poison.size() + MANY.size());
         assertDrained(Stream.concat(poison.stream(), MANY.stream()).toList(), 1);
