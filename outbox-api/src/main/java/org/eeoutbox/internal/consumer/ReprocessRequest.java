@@ -147,7 +147,7 @@ public final class ReprocessRequest {
      * Checks whether a row is a request for a missed event that the later ones of its aggregate must wait for.
      *
      * @param headers of a row on a consumer's channel
-     * @return false for an event that is unordered or was {@linkplain #skipped skipped}
+     * @return false for an event that is unordered or was skipped
      */
     public static boolean keepsOrder(Map<String, String> headers) {
         return isMarked(headers)

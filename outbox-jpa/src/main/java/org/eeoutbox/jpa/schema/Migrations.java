@@ -46,7 +46,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
 
     private static final int VERSION = VERSIONS.size();
 
-    /** Later versions are needed only by the features that {@link #require} them. */
+    /** Later versions are needed only by a {@link SchemaFeature}. */
     private static final int REQUIRED = 2;
 
     /** How often a node that starts tries to get tables that are in use: for about a minute, or ten seconds. */

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
@@ -106,9 +107,9 @@ class HabitsIT {
     }
 
     /** Reports every case that fails. The clock comes last, since it stays behind. */
-    private void check(SoftAssertions.ThrowingRunnable... more) {
+    private void check(ThrowingRunnable... more) {
         SoftAssertions.assertSoftly(cases -> {
-            List<SoftAssertions.ThrowingRunnable> all = new ArrayList<>(List.of(more));
+            List<ThrowingRunnable> all = new ArrayList<>(List.of(more));
             all.add(this::aFailedCommitIsAnError);
             all.add(this::aConsumerGetsNoEventThatItsQualifierExcludes);
             all.add(this::scheduledEventsComeDueAfterTheClockWentBack);
