@@ -11,15 +11,15 @@ import org.eeoutbox.internal.config.Mistake;
 /** Finds channels of one deployment that read the same Kafka topic in the same group, and so each get only a part of it. */
 final class SharedGroups {
 
-    private record Heartbeat(List<Optional<String>> cluster, String group, String topic) {}
+    private record Membership(List<Optional<String>> cluster, String group, String topic) {}
 
     private SharedGroups() {}
 
     static List<Mistake> among(List<ConsumerPlan> plans) {
-        Map<Heartbeat, ConsumerPlan> readers = new HashMap<>();
+        Map<Membership, ConsumerPlan> readers = new HashMap<>();
         List<Mistake> mistakes = new ArrayList<>();
         for (ConsumerPlan plan : plans) {
-            for (Heartbeat membership :
+            for (Membership membership :
                     plan.subscription().map(SharedGroups::memberships).orElse(List.of())) {
                 ConsumerPlan other = readers.putIfAbsent(membership, plan);
                 if (other != null
@@ -31,7 +31,7 @@ final class SharedGroups {
         return mistakes;
     }
 
-    private static List<Heartbeat> memberships(IncomingChannel incoming) {
+    private static List<Membership> memberships(IncomingChannel incoming) {
         ChannelProperties source = incoming.properties();
         String group = source.value("group.id").orElse(null);
         // With assign-seek, SmallRye reads the listed partitions without joining the group.
@@ -44,11 +44,11 @@ final class SharedGroups {
                 .map(names -> List.of(names.split(",", -1)))
                 .orElse(List.of(source.value("topic").orElse(incoming.name())));
         return topics.stream()
-                .map(topic -> new Heartbeat(cluster, group, topic.strip()))
+                .map(topic -> new Membership(cluster, group, topic.strip()))
                 .toList();
     }
 
-    private static Mistake mistake(ConsumerPlan first, ConsumerPlan second, Heartbeat shared) {
+    private static Mistake mistake(ConsumerPlan first, ConsumerPlan second, Membership shared) {
         return new Mistake(
                 "The channels '" + first.channel() + "' and '" + second.channel() + "' both read the topic '"
                         + shared.topic() + "' in the group '" + shared.group()
