@@ -166,4 +166,10 @@ abstract class FollowedServer {
     void awaitPhase(Beans of, LogState.Phase phase) {
         await().atMost(PATIENCE).until(() -> of.state() != null && of.state().phase() == phase);
     }
+
+    /** Also waits for the adapter's first state. */
+    void awaitMessage(String part) {
+        await().atMost(PATIENCE)
+                .until(() -> beans.state() != null && beans.state().message().contains(part));
+    }
 }

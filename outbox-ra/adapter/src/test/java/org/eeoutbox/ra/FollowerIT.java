@@ -104,7 +104,7 @@ class FollowerIT extends FollowedServer {
         configure("synchronized_standby_slots", "nobody");
         try {
             write(1);
-            await().atMost(PATIENCE).until(() -> beans.state().message().contains("'synchronized_standby_slots'"));
+            awaitMessage("'synchronized_standby_slots'");
             assertThat(beans.state().phase()).isEqualTo(LogState.Phase.LIVE);
             assertThat(beans.state().lagMillis()).isGreaterThan(10_000);
             assertThat(beans.state().lagBytes()).isPositive();

@@ -87,7 +87,7 @@ class SlotIT extends FollowedServer {
         follow(beans, "outbox.cdc.user", "outbox_log");
         await().atMost(PATIENCE).until(beans::isLive);
         execute(harm);
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("un: " + cure));
+        awaitMessage("un: " + cure);
         await().atMost(PATIENCE).until(() -> isNull("SELECT slot_name FROM pg_replication_slots"));
         write(1);
         execute(cure);
@@ -188,7 +188,7 @@ class SlotIT extends FollowedServer {
             execute("SELECT pg_drop_replication_slot('outbox')");
             return true;
         });
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("pg_create_logical_replication_slot"));
+        awaitMessage("pg_create_logical_replication_slot");
         execute("SELECT pg_create_logical_replication_slot('outbox', 'pgoutput')");
         await().atMost(PATIENCE).until(beans::isLive);
         assertThat(beans.states()).anyMatch(LogState::gap);
@@ -219,7 +219,7 @@ class SlotIT extends FollowedServer {
         assertThat(beans.state().message())
                 .contains("'outbox.cdc.create'", "CREATE PUBLICATION outbox FOR TABLE public.outbox_event");
         execute("CREATE PUBLICATION outbox FOR TABLE public.outbox_event WITH (publish = 'insert')");
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("pg_create_logical_replication_slot"));
+        awaitMessage("pg_create_logical_replication_slot");
         execute("SELECT pg_create_logical_replication_slot('outbox', 'pgoutput')");
         await().atMost(PATIENCE).until(beans::isLive);
         write(1);
@@ -232,9 +232,7 @@ class SlotIT extends FollowedServer {
         execute("CREATE ROLE modest LOGIN");
         execute("CREATE PUBLICATION outbox FOR TABLE public.outbox_event WITH (publish = 'insert')");
         follow(beans, "outbox.cdc.user", "modest");
-        await().atMost(PATIENCE)
-                .until(() ->
-                        beans.state() != null && beans.state().message().contains("role 'modest' lacks the privilege"));
+        awaitMessage("role 'modest' lacks the privilege");
         assertThat(beans.state().message()).contains("pg_create_logical_replication_slot('outbox', 'pgoutput'");
         execute("ALTER ROLE modest REPLICATION");
         await().atMost(PATIENCE).until(beans::isLive);
@@ -264,7 +262,7 @@ class SlotIT extends FollowedServer {
         follow(beans);
 
         for (String problem : List.of("excludes inserts", "excludes rows or columns")) {
-            await().atMost(PATIENCE).until(() -> beans.state().message().contains(problem));
+            awaitMessage(problem);
             String advice = beans.state().message();
             execute(advice.substring(advice.indexOf("Run: ") + "Run: ".length(), advice.indexOf(" Its other")));
         }
@@ -283,7 +281,7 @@ class SlotIT extends FollowedServer {
         assertThat(beans.state().message()).contains("excludes inserts", "SET (publish = 'insert, update')");
         execute("ALTER PUBLICATION outbox SET (publish = 'insert')");
         execute("ALTER PUBLICATION outbox SET TABLE outbox_event WHERE (shard = 1)");
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("excludes rows or columns of"));
+        awaitMessage("excludes rows or columns of");
         execute("ALTER PUBLICATION outbox SET TABLE outbox_event");
         await().atMost(PATIENCE).until(beans::isLive);
         write(1);
@@ -346,7 +344,7 @@ class SlotIT extends FollowedServer {
         follow(beans);
         awaitPhase(beans, LogState.Phase.BROKEN);
         execute("ALTER PUBLICATION outbox SET (publish = 'insert')");
-        await().atMost(PATIENCE).until(() -> beans.state().message().contains("another plugin"));
+        awaitMessage("another plugin");
         assertThat(beans.state().message()).contains("outbox.cdc.slot");
         assertThat(text("SELECT plugin FROM pg_replication_slots")).isEqualTo("test_decoding");
     }
@@ -373,7 +371,7 @@ class SlotIT extends FollowedServer {
         followAndWait();
         configure("synchronous_standby_names", "*");
         try {
-            await().atMost(PATIENCE).until(() -> beans.state().message().contains("Name the standbys"));
+            awaitMessage("Name the standbys");
             assertThat(beans.state().phase()).isEqualTo(LogState.Phase.BROKEN);
             await().atMost(PATIENCE).until(() -> isNull("SELECT slot_name FROM pg_replication_slots"));
         } finally {
