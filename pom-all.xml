@@ -48,7 +48,6 @@
     <module>benchmarks/app</module>
     <module>benchmarks/peers</module>
     <module>benchmarks/modulith</module>
-    <module>benchmarks/modulith-listener</module>
     <module>benchmarks/namastack</module>
     <module>benchmarks</module>
   </modules>

@@ -67,7 +67,7 @@
           <execution>
             <id>default-war</id>
             <configuration>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**</packagingExcludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**</packagingExcludes>
             </configuration>
           </execution>
           <execution>
@@ -79,19 +79,7 @@
             </goals>
             <configuration>
               <classifier>consumers</classifier>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/ordinary/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- for bin/bench ordinary, which adds each version's libraries -->
-            <id>ordinary</id>
-            <phase>package</phase>
-            <goals>
-              <goal>war</goal>
-            </goals>
-            <configuration>
-              <classifier>ordinary</classifier>
-              <packagingIncludes>index.html,**/bench/ordinary/**,**/Account.class,**/PlainRow.class,WEB-INF/lib/*-kit.jar</packagingIncludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
             </configuration>
           </execution>
           <execution>

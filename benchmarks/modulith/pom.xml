@@ -14,9 +14,8 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.bench.modulith</automatic.module.name>
-    <!-- the newest that Maven Central has with its module for Kafka, and the Spring Boot that it is made for -->
-    <modulith.version>2.0.3</modulith.version>
-    <spring-boot.version>4.0.10</spring-boot.version>
+    <modulith.version>2.1.1</modulith.version>
+    <spring-boot.version>4.1.1</spring-boot.version>
     <!-- Spring brings what it brings; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -74,10 +73,6 @@
     <dependency>
       <groupId>org.springframework.modulith</groupId>
       <artifactId>spring-modulith-starter-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.modulith</groupId>
-      <artifactId>spring-modulith-events-kafka</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

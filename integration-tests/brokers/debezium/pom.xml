@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.debezium</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <debezium.version>3.6.1.Final</debezium.version>
+    <debezium.version>3.7.1.Final</debezium.version>
     <!-- This Debezium brings Kafka Connect 4.3, which needs a client of its own version. -->
     <kafka.version>4.3.1</kafka.version>
   </properties>

@@ -11,7 +11,7 @@
   <artifactId>outbox-stores-app</artifactId>
   <packaging>war</packaging>
   <name>EE Outbox: an application with a database per tenant</name>
-  <description>What bin/faults --stores and bin/bench stores deploy.</description>
+  <description>What bin/faults --stores deploys.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

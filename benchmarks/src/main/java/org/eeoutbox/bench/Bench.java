@@ -1,20 +1,17 @@
 package org.eeoutbox.bench;
 
 import java.nio.file.Path;
+import org.eeoutbox.bench.cli.Checkout;
 import org.eeoutbox.bench.cli.Subcommand;
 import org.eeoutbox.bench.contenders.Distance;
 import org.eeoutbox.bench.page.Page;
+import org.eeoutbox.bench.page.RecordCommand;
 import org.eeoutbox.bench.suite.backlog.BacklogBenchmark;
-import org.eeoutbox.bench.suite.brokers.BrokersCommand;
 import org.eeoutbox.bench.suite.capture.CaptureCommand;
 import org.eeoutbox.bench.suite.compare.Compare;
 import org.eeoutbox.bench.suite.consumers.Consumers;
 import org.eeoutbox.bench.suite.isolation.IsolationBenchmark;
-import org.eeoutbox.bench.suite.latency.StagesBenchmark;
-import org.eeoutbox.bench.suite.log.LogCommand;
-import org.eeoutbox.bench.suite.ordinary.Ordinary;
 import org.eeoutbox.bench.suite.scale.ScaleCommand;
-import org.eeoutbox.bench.suite.stores.Stores;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,9 +22,6 @@ import picocli.CommandLine.TypeConversionException;
 /** The benchmark program. Its working directory is the root of a checkout that {@link Launcher} has built. */
 @NullMarked
 final class Bench {
-
-    /** The system property with the directory against which the options' paths are resolved. */
-    private static final String CALLER = "bench.caller";
 
     private Bench() {}
 
@@ -44,19 +38,15 @@ final class Bench {
         return new CommandLine(new Compare())
                 .addSubcommand(new CaptureCommand())
                 .addSubcommand(new BacklogBenchmark())
-                .addSubcommand(new StagesBenchmark())
                 .addSubcommand(new ScaleCommand())
-                .addSubcommand(new LogCommand())
-                .addSubcommand(new BrokersCommand())
                 .addSubcommand(new Consumers())
-                .addSubcommand(new Stores())
-                .addSubcommand(new Ordinary())
                 .addSubcommand(new IsolationBenchmark())
+                .addSubcommand(new RecordCommand(() -> commandLine(Subcommand::call)))
                 .addSubcommand(new Page())
                 .registerConverter(int.class, Bench::positive)
                 .registerConverter(Integer.class, Bench::positive)
                 .registerConverter(Distance.class, Distance::parse)
-                .registerConverter(Path.class, Path.of(System.getProperty(CALLER, ""))::resolve)
+                .registerConverter(Path.class, Path.of(System.getProperty(Checkout.CALLER, ""))::resolve)
                 .setOverwrittenOptionsAllowed(true)
                 .setExpandAtFiles(false)
                 .setAllowSubcommandsAsOptionParameters(true)

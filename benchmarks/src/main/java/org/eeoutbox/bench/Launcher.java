@@ -12,13 +12,13 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Validates the command line, builds what the command needs, and writes the arguments with which {@code bin/bench} starts {@link Bench}.
- * That needs a new JVM, because the build replaces this one's jars, and the commands differ in their heap and libraries.
+ * That needs a new JVM, because the build replaces this one's jars, and the commands differ in their heap.
  */
 @NullMarked
 final class Launcher {
 
     private static final Path LOG = Path.of("benchmarks/target/build.log");
-    private static final List<String> PEERS = List.of("peers", "modulith", "modulith-listener", "namastack");
+    private static final List<String> PEERS = List.of("peers", "modulith", "namastack");
 
     private Launcher() {}
 
@@ -36,7 +36,7 @@ final class Launcher {
             return 1;
         }
         List<String> arguments = new ArrayList<>(command.jvmOptions());
-        arguments.addAll(Checkout.javaArguments(command.classPathFile()));
+        arguments.addAll(Checkout.javaArguments(Checkout.CLASS_PATH));
         arguments.replaceAll(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
         Files.write(Path.of("benchmarks/target/java-arguments"), arguments);
         return 0;
@@ -44,7 +44,7 @@ final class Launcher {
 
     /** Deletes the artifacts first, so that a module that fails to build is missing rather than stale. */
     private static boolean build(Subcommand command) throws IOException, InterruptedException {
-        List<Path> required = Stream.concat(Stream.of(command.classPathFile()), command.artifacts().stream())
+        List<Path> required = Stream.concat(Stream.of(Checkout.CLASS_PATH), command.artifacts().stream())
                 .map(Path::of)
                 .toList();
         for (Path file : required) {

@@ -40,7 +40,6 @@ class CommandLineTest {
         --check --distance 7.5ms | needs a recorded run | 'full@7.5ms'
         --quick backlog | options after | 'backlog'
         nothing | bin/bench --help | 'nothing'
-        brokers --broker kafka | rabbitmq,jms | 'kafka'
         capture --fsync no | on,off | 'no'
         capture --baseline . | Unknown option | '--baseline'
         consumers --tables drain | local,kafka,heap | 'drain'
@@ -50,10 +49,6 @@ class CommandLineTest {
         scale --broker jms | Unknown option | '--broker'
         scale --jvm -Xmx1g | Unknown option | '--jvm'
         scale --quick | Unknown option | '--quick'
-        log --tables local | Unknown option | '--tables'
-        stores --quick --millis 5 | Unknown option | '--millis'
-        ordinary --baseline DIR | outbox-starter-local | 'DIR'
-        ordinary --tables liberty | payara,wildfly | 'liberty'
         isolation --check --rows hangs,nothing | slow,outage,retries | 'nothing'
         isolation --tables liberty | payara,wildfly | 'liberty'
         isolation --rounds 2 | Unknown option | '--rounds'
@@ -85,14 +80,11 @@ class CommandLineTest {
                 "capture --rounds 14 --millis 250 --fsync off --jvm -XX:StartFlightRecording=filename=a.jfr",
                 "backlog --baseline DIR --rows latency --rates 200,500 --distance 1ms",
                 "backlog --rows writers --share 50% --postgres autovacuum=off",
-                "stages --rounds 4 --baseline DIR",
                 "scale --tables isolation --rounds 3",
-                "log --rounds 5",
-                "brokers --broker jms",
                 "consumers --tables local --baseline DIR --distance 1ms",
-                "stores --quick",
-                "ordinary --baseline DIR",
                 "isolation --check --checkout DIR --rows retries,hangs-many --parked 2000",
+                "record",
+                "record --parts far,latency",
                 "page"
             })
     void acceptsTheDocumentedCommands(String arguments) throws IOException {

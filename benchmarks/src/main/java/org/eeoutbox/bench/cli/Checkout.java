@@ -19,6 +19,9 @@ public final class Checkout {
     public static final String QUICKSTART_WAR = QUICKSTART + "/target/shop.war";
     public static final String CLASS_PATH = "benchmarks/target/classpath";
 
+    /** The system property with the directory against which the options' paths are resolved. */
+    public static final String CALLER = "bench.caller";
+
     private Checkout() {}
 
     /** Refuses an option that names a checkout without these files. */

@@ -27,11 +27,6 @@ public interface Subcommand extends Callable<Integer> {
         return List.of("-Xmx512m");
     }
 
-    /** The file in which Maven lists the measuring JVM's libraries. */
-    default String classPathFile() {
-        return Checkout.CLASS_PATH;
-    }
-
     /** Refuses an option's values unless they are all known. */
     static void requireKnown(String option, Collection<String> values, List<String> known) {
         for (String value : values) {

@@ -44,8 +44,11 @@ public final class Database {
         return database;
     }
 
-    /** Makes the outbox's tables as its users do. */
+    /** Makes the outbox's tables as its users do, unless they exist. */
     public Database withOutbox() throws SQLException {
+        if (text("SELECT to_regclass('outbox_schema')") != null) {
+            return this;
+        }
         for (String script : OutboxScripts.of("postgresql")) {
             execute(script);
         }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -233,5 +234,10 @@ public final class PayaraOutbox implements Writing {
     @Override
     public void close() {
         server.close();
+    }
+
+    @Override
+    public OptionalLong serverPid() {
+        return OptionalLong.of(pid());
     }
 }

@@ -41,14 +41,14 @@ public final class Peer implements Writing {
                     "modulith",
                     "org.eeoutbox.bench.modulith.ModulithMain",
                     100,
-                    "Spring Modulith 2.0.3 on Spring Boot 4.0.10, JDBC registry, events-kafka, Boot's 8 threads;"
+                    "Spring Modulith 2.1.1 on Spring Boot 4.1.1, JDBC registry, a listener that sends to Kafka, Boot's 8 threads;"
                             + " keeps no order; a backlog leaves as after a restart"),
             "modulith-listener",
             new Setup(
-                    "modulith-listener",
+                    "modulith",
                     "org.eeoutbox.bench.modulith.ModulithMain",
                     1,
-                    "Spring Modulith 2.1.1 with an @ApplicationModuleListener instead of Kafka"),
+                    "Spring Modulith 2.1.1 with a listener that inserts a row"),
             NAMASTACK,
             new Setup(
                     "namastack",

@@ -3,6 +3,7 @@ package org.eeoutbox.bench.contenders;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -43,20 +44,38 @@ public final class Traffic {
         this.failures = failures;
     }
 
+    /** Lets a server write at the highest rate that will be measured, since its compiler starts again there. */
+    public void warmUpAt(int perSecond, Map<Writing, Topic> contenders) throws InterruptedException {
+        for (Map.Entry<Writing, Topic> each : contenders.entrySet()) {
+            for (long server : each.getKey().serverPid().stream().toArray()) {
+                WarmUp.untilQuiet(
+                        each.getKey().name() + " at " + perSecond + " events/s",
+                        List.of(server),
+                        extension.multipliedBy(2),
+                        () -> writeTogether(Map.ofEntries(each), new Phase(perSecond, 10, 1)));
+            }
+        }
+    }
+
     /** Lets all write at the same time, and then each alone, which leaves its compiler a core. Only the first call does so. */
     public void warmUp(Map<Writing, Topic> contenders) throws InterruptedException {
         if (warm) {
             return;
         }
         warm = true;
-        writeTogether(contenders, warmUp);
+        // Two writers of one relay cannot run at once, so the later one stands for both.
+        Map<Topic, Writing> byTopic = new HashMap<>();
+        contenders.forEach((contender, topic) -> byTopic.put(topic, contender));
+        Map<Writing, Topic> together = new HashMap<>(contenders);
+        together.keySet().retainAll(byTopic.values());
+        writeTogether(together, warmUp);
         Phase step = new Phase(warmUp.perSecond(), Math.min(10, warmUp.seconds()), warmUp.together());
         for (Map.Entry<Writing, Topic> each : contenders.entrySet()) {
             WarmUp.untilQuiet(
                     each.getKey().name() + " with single events",
-                    List.of(each.getKey().pid()),
+                    List.of(each.getKey().serverPid().orElse(each.getKey().pid())),
                     // A server has far more to compile for a transaction than a peer has.
-                    extension.multipliedBy(each.getKey() instanceof PayaraOutbox ? 3 : 1),
+                    extension.multipliedBy(each.getKey().serverPid().isPresent() ? 3 : 1),
                     () -> writeTogether(Map.ofEntries(each), step));
         }
     }

@@ -1,5 +1,7 @@
 package org.eeoutbox.bench.contenders;
 
+import java.util.OptionalLong;
+
 /** A contender with an application in front of it that writes events. */
 public interface Writing extends Contender {
 
@@ -11,4 +13,9 @@ public interface Writing extends Contender {
      * @return a line for each, in the order of their numbers: the microseconds since 1970 at which it had committed
      */
     String write(int first, Traffic.Phase phase);
+
+    /** The process of the application server that writes, if one does. */
+    default OptionalLong serverPid() {
+        return OptionalLong.empty();
+    }
 }

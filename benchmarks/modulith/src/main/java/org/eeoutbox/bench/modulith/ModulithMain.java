@@ -4,14 +4,10 @@ import java.io.IOException;
 import java.util.Map;
 import org.eeoutbox.bench.peers.PeerMain;
 import org.eeoutbox.bench.peers.Target;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.modulith.events.EventExternalizationConfiguration;
-import org.springframework.modulith.events.RoutingTarget;
 
 /** A Spring Boot application that publishes its events to Kafka, or to a listener. */
 @SpringBootApplication(proxyBeanMethods = false)
@@ -39,20 +35,8 @@ public class ModulithMain {
                         "spring.kafka.producer.batch-size", "131072",
                         "spring.kafka.producer.properties.linger.ms", "0",
                         "spring.modulith.events.jdbc.schema-initialization.enabled", "true",
-                        // The content is sent as it is, like everybody else's.
-                        "spring.modulith.events.kafka.enable-json", "false",
                         "logging.level.root", "warn"))
-                .properties("spring.modulith.events.externalization.enabled=" + !listening)
                 .run();
         PeerMain.serve(listening ? Modulith.listening(context) : Modulith.externalizing(context), args);
-    }
-
-    @Bean
-    EventExternalizationConfiguration externalization(@Value("${bench.topic}") String topic) {
-        return EventExternalizationConfiguration.externalizing()
-                .select(Placed.class::isInstance)
-                .mapping(Placed.class, Placed::payload)
-                .route(Placed.class, placed -> RoutingTarget.forTarget(topic).andKey(placed.aggregate()))
-                .build();
     }
 }

@@ -63,7 +63,7 @@ final class Debezium implements Peer {
     }
 
     /** An engine that reads the inserts into one table; what becomes of them is the caller's to add. */
-    static Properties settings(int port, String database, String table) throws IOException {
+    private static Properties settings(int port, String database, String table) throws IOException {
         Path offsets = Files.createTempFile("debezium-", ".offsets");
         Files.delete(offsets);
         offsets.toFile().deleteOnExit();

@@ -3,6 +3,7 @@ package org.eeoutbox.bench.suite.backlog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -250,6 +251,7 @@ public final class BacklogBenchmark implements Subcommand {
         Traffic traffic = new Traffic(
                 quick ? new Traffic.Phase(100, 2, 1) : Plan.full(rounds).warmUp(), WarmUp.limit(quick), failures);
         traffic.warmUp(versions);
+        traffic.warmUpAt(Collections.max(rates), versions);
         List<Table> tables = new ArrayList<>();
         for (int rate : rates) {
             Table table = new Table("From commit to consumer at " + rate + " events/s", "version");

@@ -37,7 +37,7 @@ import picocli.CommandLine.ScopeType;
         Tables: drain, hot (few aggregates), single (one aggregate), capture, rest (idle), claim, growth and
         latency. A full run adds profile, relays (1, 2 and 4 servers), interference, deployment and overload.
 
-        To record a run's tables: bin/bench --json benchmarks/recorded.json && bin/bench page
+        'bin/bench record' measures the tables of benchmarks/results.md, and rewrites that page.
         """)
 @NullMarked
 public final class Compare implements Subcommand {
@@ -62,6 +62,9 @@ public final class Compare implements Subcommand {
             names = "--check",
             description = "Fail if a recorded ratio is over 25%% worse three times in a row, or cannot be measured.")
     private boolean check;
+
+    @Option(names = "--large-rounds", paramLabel = "N", description = "Of the table growth. Default: as --rounds.")
+    private @Nullable Integer largeRounds;
 
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders.")
     private List<String> only = List.of();
@@ -114,12 +117,12 @@ public final class Compare implements Subcommand {
     }
 
     Plan plan() {
-        return quick ? Plan.quick(rounds == null ? QUICK_ROUNDS : rounds) : Plan.full(rounds == null ? ROUNDS : rounds);
+        return quick ? Plan.quick(rounds == null ? QUICK_ROUNDS : rounds) : full(rounds == null ? ROUNDS : rounds);
     }
 
-    /** The table of deployments starts servers of its own. */
+    /** Capture and deployment start servers of their own. */
     List<String> contenders() {
-        if (tables.equals(Set.of(Kind.deployment))) {
+        if (!tables.isEmpty() && Set.of(Kind.capture, Kind.deployment).containsAll(tables)) {
             return List.of();
         }
         if (only.isEmpty()) {
@@ -156,8 +159,8 @@ public final class Compare implements Subcommand {
             lab.describe(report);
             System.out.print(report.setup());
             Run run = new Run(lab, plan, report, failures, begin);
-            // Latency has a warm-up of its own, and uses no backlogs.
-            if (!names.isEmpty() && !tables.equals(Set.of(Kind.latency))) {
+            // Latency has a warm-up of its own, and neither it nor the idle load uses backlogs.
+            if (!names.isEmpty() && !Set.of(Kind.latency, Kind.rest).containsAll(tables())) {
                 run.warmUp();
             }
             for (Kind kind : tables()) {
@@ -178,5 +181,9 @@ public final class Compare implements Subcommand {
             wrong.forEach(sentence -> System.err.println("bench: " + sentence));
             return wrong.isEmpty() ? 0 : 1;
         }
+    }
+
+    private Plan full(int usual) {
+        return Plan.full(usual, largeRounds == null ? usual : largeRounds);
     }
 }

@@ -66,13 +66,17 @@ public record Plan(
 
     /** Takes two to three hours on two cores. */
     public static Plan full(int rounds) {
+        return full(rounds, rounds);
+    }
+
+    static Plan full(int rounds, int largeRounds) {
         return new Plan(
                 4,
                 WarmUp.limit(false),
                 rounds,
                 200_000,
                 100_000,
-                new Large(2_000_000, rounds, Set.of("outbox", "outbox-throughput", "hand-delete", "debezium")),
+                new Large(2_000_000, largeRounds, Set.of("outbox", "outbox-throughput", "hand-delete", "debezium")),
                 5,
                 60,
                 60,

@@ -2,6 +2,7 @@ package org.eeoutbox.bench.suite.compare;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -172,8 +173,27 @@ final class Run {
     }
 
     private void latency() throws Exception {
-        traffic.warmUp(steady());
-        Latency latency = new Latency(steady(), traffic, failures);
+        Map<Writing, Topic> writers = steady();
+        Writing debezium = writers.keySet().stream()
+                .filter(each -> each.name().equals("debezium"))
+                .findAny()
+                .orElse(null);
+        // A quick run has no time to warm a second server up.
+        if (debezium == null || plan.extension().isZero()) {
+            latency(writers);
+            return;
+        }
+        try (WrittenInServer written = new WrittenInServer(debezium, lab.writerBeside(debezium))) {
+            written.server().awaitReady();
+            writers.put(written, writers.get(debezium));
+            latency(writers);
+        }
+    }
+
+    private void latency(Map<Writing, Topic> writers) throws Exception {
+        traffic.warmUp(writers);
+        traffic.warmUpAt(Collections.max(plan.rates()), writers);
+        Latency latency = new Latency(writers, traffic, failures);
         for (int perSecond : plan.rates()) {
             String title = String.format(Locale.ROOT, "From commit to consumer at %,d events/s", perSecond);
             Table table = report.table("latency" + perSecond, title, CONTENDER);
@@ -270,11 +290,11 @@ final class Run {
     }
 
     private void deployment() throws Exception {
-        Table table = report.table("deployment", "Deployment on Payara Micro", "application");
+        Table table = report.table("deployment", "Deploying the quickstart on Payara Micro", "application");
         new Deployment(lab).measure(table, plan.rounds());
-        report.headline("deployment_ratio", table.ratio(Deployment.WITH, Deployment.WITHOUT, Deployment.SECONDS));
+        report.headline("deployment_ratio", table.ratio(Deployment.KAFKA, Deployment.WITHOUT, Deployment.SECONDS));
         report.headline(
-                "deployment_local_ratio", table.ratio(Deployment.LOCAL, Deployment.LOCAL_WITHOUT, Deployment.SECONDS));
+                "deployment_local_ratio", table.ratio(Deployment.LOCAL, Deployment.WITHOUT, Deployment.SECONDS));
     }
 
     private void overload() throws Exception {
@@ -285,7 +305,7 @@ final class Run {
             Writing contender = entry.getKey();
             failures.alone(contender.name(), () -> overload(overload, table, contender, entry.getValue()));
         }
-        report.headline("sustained_vs_debezium", table.ratio(OUTBOX, "debezium", Overload.SUSTAINED));
+        report.headline("sustained_vs_debezium", table.ratio(OUTBOX, "debezium-jpa", Overload.SUSTAINED));
         report.headline("sustained_per_s", table.median(OUTBOX, Overload.SUSTAINED));
         report.headline("overload_throughput", table.median(OUTBOX, Overload.KEPT));
         report.headline("overload_back_s", table.median(OUTBOX, Overload.BACK));

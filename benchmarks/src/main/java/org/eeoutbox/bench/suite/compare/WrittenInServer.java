@@ -1,6 +1,7 @@
 package org.eeoutbox.bench.suite.compare;
 
 import java.sql.SQLException;
+import java.util.OptionalLong;
 import org.eeoutbox.bench.contenders.Database;
 import org.eeoutbox.bench.contenders.PayaraOutbox;
 import org.eeoutbox.bench.contenders.Traffic;
@@ -19,7 +20,7 @@ record WrittenInServer(Writing debezium, PayaraOutbox server) implements Writing
 
     @Override
     public String name() {
-        return debezium.name();
+        return debezium.name() + "-jpa";
     }
 
     @Override
@@ -40,6 +41,11 @@ record WrittenInServer(Writing debezium, PayaraOutbox server) implements Writing
     @Override
     public long pid() {
         return debezium.pid();
+    }
+
+    @Override
+    public OptionalLong serverPid() {
+        return server.serverPid();
     }
 
     @Override

@@ -28,6 +28,7 @@ import org.eeoutbox.bench.harness.Processors;
 import org.eeoutbox.bench.harness.Progress;
 import org.eeoutbox.bench.harness.Rounds;
 import org.eeoutbox.bench.harness.Table;
+import org.eeoutbox.bench.report.RecordFile;
 import org.eeoutbox.bench.report.Report;
 import org.eeoutbox.bench.suite.drain.Drain;
 import org.jspecify.annotations.NullMarked;
@@ -97,6 +98,11 @@ public final class Consumers implements Subcommand {
     @Option(names = "--aggregates", paramLabel = "N", description = "Scales all backlogs (default 1000).")
     private int aggregates = 1_000;
 
+    @Option(names = "--record", description = "Add the targets' rates to benchmarks/recorded.json.")
+    private boolean record;
+
+    private final Report report = new Report();
+
     @Option(names = "--warm-up", hidden = true)
     private Duration warmUp = Duration.ofSeconds(75);
 
@@ -123,7 +129,7 @@ public final class Consumers implements Subcommand {
     @Override
     public List<String> modules() {
         List<String> modules = new ArrayList<>(List.of(Checkout.APP, Checkout.PEERS, "benchmarks/modulith"));
-        modules.addAll(List.of("benchmarks/" + MODULITH, "benchmarks/" + NAMASTACK));
+        modules.add("benchmarks/" + NAMASTACK);
         if (tables.contains(QUICKSTART)) {
             modules.addAll(List.of(Checkout.QUICKSTART, KAFKA_QUICKSTART));
         }
@@ -146,9 +152,10 @@ public final class Consumers implements Subcommand {
             if (!lab.missing().isEmpty()) {
                 return 1;
             }
-            Report setup = new Report();
-            lab.describe(setup);
-            System.out.println(setup.setup());
+            report.setting(RecordFile.WORKLOAD, RecordFile.FULL + (distance.proxied() ? "@" + distance.label() : ""));
+            report.setting(RecordFile.ONLY, "consumers");
+            lab.describe(report);
+            System.out.println(report.setup());
             ServerSettings settings = new ServerSettings(lab, Target.variants(selected()), tables);
             Map<String, String> configuration = settings.own();
             if (tables.contains(FirstMinute.TABLE)) {
@@ -169,6 +176,9 @@ public final class Consumers implements Subcommand {
                 Progress.say("Deploying the quickstart");
                 System.out.println(new KafkaQuickstart(lab).measure(rounds));
             }
+        }
+        if (record) {
+            RecordFile.in(Path.of("benchmarks")).add(report);
         }
         System.err.println("Each event took effect once. The run took "
                 + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s.");
@@ -257,7 +267,7 @@ public final class Consumers implements Subcommand {
                 consumers.putAll(NamastackFeed.consumers(peer));
             }
         }
-        TargetRun run = new TargetRun(selected(), consumers, backlog());
+        TargetRun run = new TargetRun(selected(), consumers, backlog(), report);
         run.warmUp(warmUp);
         run.measureRates(rounds, lab.broker());
         run.measureLatencies(rounds, latency);

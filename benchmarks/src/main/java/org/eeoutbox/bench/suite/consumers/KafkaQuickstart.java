@@ -26,8 +26,6 @@ final class KafkaQuickstart {
 
     private static final String OWN = "outbox-starter-local and outbox-kafka";
     private static final String SMALLRYE = "outbox-starter-payara";
-    private static final String KAFKA_JARS =
-            "(outbox-kafka|outbox-connector-support|kafka-clients|zstd-jni|lz4-java|snappy-java|slf4j)-.*";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Lab lab;
@@ -43,8 +41,7 @@ final class KafkaQuickstart {
         Path withSmallRye = tests.resolve("quickstart/target/shop.war");
         Path directory = lab.site().directory();
         War old = War.copy(withSmallRye, directory.resolve("smallrye"));
-        War own = War.copy(tests.resolve("quickstart-local/target/shop.war"), directory.resolve("own"))
-                .withLibrariesOf(withSmallRye, jar -> jar.matches(KAFKA_JARS));
+        War own = Deployment.withKafka(lab, withSmallRye);
         Rounds.alternate(rounds, List.of(OWN, SMALLRYE), (row, round) -> {
             if (row.equals(OWN)) {
                 deploy(row, own, "own" + round);
@@ -58,19 +55,10 @@ final class KafkaQuickstart {
 
     /** Adds the seconds that the server reports, once an order has gone through a new topic to its consumer. */
     private void deploy(String row, War war, String name) throws IOException, InterruptedException {
-        lab.kafka().createTopic(name, 1);
-        war.withResource("META-INF/microprofile-config.properties", """
-                outbox.defaults=5
-                outbox.schema=create
-                mp.messaging.outgoing.orders.connector=outbox-kafka
-                mp.messaging.outgoing.orders.bootstrap.servers=%s
-                mp.messaging.outgoing.orders.topic=%s
-                mp.messaging.incoming.orders-loopback.group.id=%2$s
-                """.formatted(lab.bootstrapServers(), name));
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(lab.site().directory().resolve(name))
                 .jvmArgument("-Xmx1g")
-                .deploy(war.path(), "/shop");
+                .deploy(Deployment.onKafka(war, lab, name), "/shop");
         lab.site().jvm().forEach(builder::jvmArgument);
         try (PayaraMicro server = builder.start()) {
             URI invoices = server.uri().resolve("shop/api/orders/invoices");

@@ -13,6 +13,7 @@ import org.eeoutbox.bench.harness.Processors;
 import org.eeoutbox.bench.harness.Progress;
 import org.eeoutbox.bench.harness.Rounds;
 import org.eeoutbox.bench.harness.Table;
+import org.eeoutbox.bench.report.Report;
 import org.eeoutbox.bench.suite.drain.Drain;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,11 +32,12 @@ final class TargetRun {
             new Table("From commit to effect on a local channel at " + EffectLatency.RATE + " events/s", "consumer");
 
     /** {@code consumers} has one for each variant of the targets. */
-    TargetRun(List<Target> targets, Map<Variant, MeasuredConsumer> consumers, Work work) {
+    TargetRun(List<Target> targets, Map<Variant, MeasuredConsumer> consumers, Work work, Report report) {
         this.targets = targets;
         this.consumers = consumers;
         this.work = work;
-        this.rates = new Table(
+        this.rates = report.table(
+                "consumers",
                 "Consuming %s, on %d threads or from Kafka on %d, unless the row says otherwise"
                         .formatted(work, Variant.LOCAL_THREADS, Variant.KAFKA_THREADS),
                 "consumer");

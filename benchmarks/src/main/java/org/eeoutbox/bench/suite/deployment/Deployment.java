@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.eeoutbox.bench.contenders.Lab;
 import org.eeoutbox.bench.contenders.PayaraOutbox;
 import org.eeoutbox.bench.harness.Memory;
@@ -16,17 +15,19 @@ import org.eeoutbox.bench.harness.Rounds;
 import org.eeoutbox.bench.harness.Table;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.PayaraMicroBuilder;
+import org.eeoutbox.lab.War;
 
-/** What a server needs for an application with the outbox and for the same without: with Kafka, and with local delivery. */
+/** What a server needs for the quickstart with the outbox and without. All three start CDI, JPA, REST and an EJB. */
 public final class Deployment {
 
-    public static final String WITH = "with the outbox";
-    public static final String WITHOUT = "without";
-    public static final String LOCAL = "quickstart, outbox-starter-local";
-    public static final String LOCAL_WITHOUT = "quickstart without the outbox";
+    public static final String WITHOUT = "without the outbox";
+    public static final String LOCAL = "with `outbox-starter-local`";
+    public static final String KAFKA = "with `outbox-kafka` too";
     public static final String SECONDS = "deployed within, s";
 
     private static final String QUICKSTART = "integration-tests/servers/quickstart-local/target";
+    private static final String KAFKA_JARS =
+            "(outbox-kafka|outbox-connector-support|kafka-clients|zstd-jni|lz4-java|snappy-java|slf4j)-.*";
     private static final Duration BOOT = Duration.ofMinutes(5);
 
     private final Lab lab;
@@ -37,25 +38,49 @@ public final class Deployment {
 
     /** Starts a server for each figure. */
     public void measure(Table table, int rounds) throws Exception {
-        Path war = lab.site().war();
-        Path plain = without(war, lab.site().directory());
         Path quickstart = lab.site().peers().resolveSibling(QUICKSTART);
-        Path plainQuickstart = withoutMappingFile(Files.copy(
+        Path plain = withoutMappingFile(Files.copy(
                 quickstart.resolve("shop-plain.war"),
                 lab.site().directory().resolve("shop-plain.war"),
                 StandardCopyOption.REPLACE_EXISTING));
-        Rounds.alternate(rounds, List.of(WITH, WITHOUT, LOCAL, LOCAL_WITHOUT), (row, round) -> {
+        Rounds.alternate(rounds, List.of(WITHOUT, LOCAL, KAFKA), (row, round) -> {
             switch (row) {
-                case WITH -> measure(table, row, war, "with" + round);
-                case WITHOUT -> measure(table, row, plain, "without" + round);
-                case LOCAL -> measureQuickstart(table, row, quickstart.resolve("shop.war"), "local" + round);
-                default -> measureQuickstart(table, row, plainQuickstart, "local-without" + round);
+                case WITHOUT -> deploy(table, row, plain, "without" + round);
+                case LOCAL -> deploy(table, row, quickstart.resolve("shop.war"), "local" + round);
+                default ->
+                    deploy(
+                            table,
+                            row,
+                            onKafka(withKafka(lab, lab.site().war()), lab, "kafka" + round),
+                            "kafka" + round);
             }
         });
+        table.addRatios(WITHOUT, SECONDS);
+    }
+
+    /** A copy of the local quickstart with outbox-kafka and its libraries, which it takes from another archive. */
+    public static War withKafka(Lab lab, Path libraries) throws IOException {
+        Path war = lab.site().peers().resolveSibling(QUICKSTART).resolve("shop.war");
+        return War.copy(war, Files.createTempDirectory(lab.site().directory(), "quickstart"))
+                .withLibrariesOf(libraries, jar -> jar.matches(KAFKA_JARS));
+    }
+
+    /** Creates a topic, and lets a quickstart publish to it and consume from it. */
+    public static Path onKafka(War war, Lab lab, String topic) throws IOException {
+        lab.kafka().createTopic(topic, 1);
+        war.withResource("META-INF/microprofile-config.properties", """
+                outbox.defaults=5
+                outbox.schema=create
+                mp.messaging.outgoing.orders.connector=outbox-kafka
+                mp.messaging.outgoing.orders.bootstrap.servers=%s
+                mp.messaging.outgoing.orders.topic=%s
+                mp.messaging.incoming.orders-loopback.group.id=%2$s
+                """.formatted(lab.bootstrapServers(), topic));
+        return war.path();
     }
 
     /** On the server's default data source, as getting started runs it. */
-    private void measureQuickstart(Table table, String row, Path war, String name) throws Exception {
+    private void deploy(Table table, String row, Path war, String name) throws Exception {
         PayaraMicroBuilder builder = PayaraMicro.builder()
                 .directory(lab.site().directory().resolve(name))
                 .jvmArgument("-Xmx1g")
@@ -68,42 +93,11 @@ public final class Deployment {
         }
     }
 
-    private void measure(Table table, String row, Path war, String name) throws Exception {
-        try (PayaraOutbox server = lab.server(name, war)) {
-            server.awaitReady();
-            table.add(row, SECONDS, server.deploySeconds());
-            Memory.measure(table, row, server.pid());
-        }
-    }
-
-    /** The same application, which neither stores events nor sends them: no library, no channel, two entities. */
-    private static Path without(Path war, Path directory) throws IOException {
-        Path copy = Files.copy(war, directory.resolve("without.war"), StandardCopyOption.REPLACE_EXISTING);
-        try (FileSystem content = FileSystems.newFileSystem(copy)) {
-            Path classes = content.getPath("WEB-INF/classes");
-            delete(content.getPath("WEB-INF/lib"), ".*");
-            delete(classes.resolve("org/eeoutbox/bench/app"), "(?!PlainRow|Account).*");
-            Files.delete(classes.resolve("META-INF/microprofile-config.properties"));
-        }
-        return withoutMappingFile(copy);
-    }
-
     private static Path withoutMappingFile(Path war) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(war)) {
             Path unit = content.getPath("WEB-INF/classes/META-INF/persistence.xml");
             Files.writeString(unit, Files.readString(unit).replaceAll("<mapping-file>.*</mapping-file>", ""));
         }
         return war;
-    }
-
-    private static void delete(Path folder, String names) throws IOException {
-        List<Path> found;
-        try (Stream<Path> files = Files.list(folder)) {
-            found = files.filter(file -> file.getFileName().toString().matches(names))
-                    .toList();
-        }
-        for (Path file : found) {
-            Files.delete(file);
-        }
     }
 }

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.eeoutbox.bench.cli.Checkout;
 import org.eeoutbox.bench.contenders.Database;
-import org.eeoutbox.bench.suite.ordinary.OrdinaryApplication;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
@@ -21,6 +20,15 @@ import org.jspecify.annotations.NullMarked;
 /** Assembles the application of {@code bin/bench isolation} with one version's jars, and starts it on a server's default pool. */
 @NullMarked
 final class IsolationApplication {
+
+    private static final String UNIT = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="bench">
+                <jta-data-source>%s</jta-data-source>
+                <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+              </persistence-unit>
+            </persistence>
+            """;
 
     /** The context root, with its slash. */
     static final String ROOT = "bench-isolation/";
@@ -106,7 +114,7 @@ final class IsolationApplication {
     }
 
     private Path withUnit(String dataSource) throws IOException {
-        return war.withResource("META-INF/persistence.xml", OrdinaryApplication.UNIT.formatted(dataSource))
+        return war.withResource("META-INF/persistence.xml", UNIT.formatted(dataSource))
                 .path();
     }
 }

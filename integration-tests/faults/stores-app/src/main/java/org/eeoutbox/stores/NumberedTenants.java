@@ -9,16 +9,11 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.spi.Tenants;
 
-/** Each tenant has the store of its name. The system property {@code stores.count} says how many there are at first. */
+/** Each tenant has the store of its name. The system property {@code stores.count} says how many there are. */
 @ApplicationScoped
 public class NumberedTenants implements Tenants {
 
-    private volatile Set<String> names = first(Integer.getInteger("stores.count", 0));
-
-    /** Adds or removes tenants at the end of the list. */
-    public void resize(int count) {
-        names = first(count);
-    }
+    private final Set<String> names = first(Integer.getInteger("stores.count", 0));
 
     @Override
     public Optional<String> current() {
