@@ -126,6 +126,41 @@ class CallAdmissionTest {
     }
 
     @Test
+    void aDivertedConsumersFurtherRetriesGiveUpTheirClaim() {
+        channel(true);
+        billing.failed(turn(billing, RETRY, "").subject, Duration.ofMillis(150).toNanos());
+        fill(billing, RETRY, "", 1);
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.DEFER);
+
+        billing.noteSlowdown(turn(billing, EVENT, "").subject, "hangs for", 0);
+
+        assertThat(ask(RETRY, "")).isEqualTo(Answer.HOLD_BACK);
+    }
+
+    @Test
+    void aDivertedTenantsCopyWaitsInTheDatabaseAlsoBehindQuickCalls() {
+        channel(true);
+        fill(billing, NEW_COPY, "a", 1);
+        assertThat(ask(NEW_COPY, "a")).isEqualTo(Answer.DEFER);
+
+        billing.noteSlowdown(turn(billing, EVENT, "a").subject, "hangs for", 0);
+
+        assertThat(ask(NEW_COPY, "a")).isEqualTo(Answer.POSTPONE);
+    }
+
+    @Test
+    void inAFullPoolATenantWaitsInMemoryBehindQuickCallsAndInTheDatabaseBehindSlowOnes() {
+        size = 2;
+        channel(false);
+        fill(billing, EVENT, "a", 1);
+        assertThat(ask(EVENT, "b")).isEqualTo(Answer.DEFER);
+
+        now += SLOW_AFTER.toNanos();
+
+        assertThat(ask(EVENT, "b")).isEqualTo(Answer.POSTPONE);
+    }
+
+    @Test
     void aSuccessEndsTheBackOff() {
         channel(true);
         fill(billing, RETRY, "", 30);

@@ -19,8 +19,12 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
+import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
+import org.eeoutbox.relay.delivery.park.ParkedOrder;
+import org.eeoutbox.relay.delivery.route.Route;
+import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.testing.junit.BrokerInput;
@@ -76,6 +80,27 @@ public class FormerQueueTest {
         assertThat(Effects.all()).containsExactly("c1");
         assertThat(Effects.strings("SELECT channel FROM outbox_event ORDER BY position"))
                 .containsExactly(FORMER, FORMER, PRESENT, PRESENT);
+    }
+
+    /** A batch and a local claim skip the search for an aggregate that is clear. */
+    @Test
+    void anAggregateWithCopiesUnderTheFormerNameOnlyIsNotClear() {
+        beans.select(OutboxStore.class).get().open(Set.of(FORMER, PRESENT));
+        park("a", 1);
+        ParkedOrder order = new ConsumerParking(billing(), (store, shard) -> {}, () -> 0).order();
+        Routes routes = new Routes(
+                beans.select(ChannelExtension.class).get().registry(beans),
+                beans.select(Parking.class)::get,
+                true,
+                () -> 0);
+
+        assertThat(List.of("a", "b"))
+                .filteredOn(aggregate -> {
+                    Route route = routes.admit(routes.identify(Records.paid(aggregate, 2)), null);
+                    return order.isClear(
+                            route, new EmptyQueues(() -> Set.of(route.home().aggregate())));
+                })
+                .containsExactly("b");
     }
 
     @Test
