@@ -1,6 +1,7 @@
 package org.eeoutbox.spi;
 
 import org.eeoutbox.internal.host.HostLoaders;
+import org.eeoutbox.internal.reflect.Types;
 
 /** Where an extension finds what the application brings: its configuration, its descriptors, its classes. */
 public final class ApplicationLoader {
@@ -38,10 +39,6 @@ public final class ApplicationLoader {
     }
 
     private static Class<?> seenFrom(ClassLoader context, Class<?> ours) {
-        try {
-            return Class.forName(ours.getName(), false, context);
-        } catch (ClassNotFoundException | LinkageError e) {
-            return null;
-        }
+        return Types.find(ours.getName(), context).orElse(null);
     }
 }

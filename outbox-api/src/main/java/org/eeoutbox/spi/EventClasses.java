@@ -5,12 +5,12 @@ import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedCallable;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.reflect.Types;
 
 /** The one rule by which the event classes of an application are found. */
 public final class EventClasses {
@@ -47,7 +47,7 @@ public final class EventClasses {
         Set<Class<?>> fired = new LinkedHashSet<>();
         for (Annotated place : places) {
             if (place.getBaseType() instanceof ParameterizedType generic && generic.getRawType() == Event.class) {
-                fired.add(raw(generic.getActualTypeArguments()[0]));
+                fired.add(Types.raw(generic.getActualTypeArguments()[0]));
             }
         }
         return fired;
@@ -74,12 +74,5 @@ public final class EventClasses {
                 addInterfaces(parent, types);
             }
         }
-    }
-
-    private static Class<?> raw(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return raw(generic.getRawType());
-        }
-        return type instanceof Class<?> plain ? plain : Object.class;
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay;
 
 import java.time.Duration;
+import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs a node's last write. An unavailable database must not delay the stop, and a stopping server may supply no thread. */
@@ -18,14 +19,9 @@ public final class StopTask {
 
     /** Runs work on a thread of its own, and interrupts it after a timeout. */
     public static void run(Runnable work, Duration timeout) {
-        Thread thread = new Thread(work, "outbox-stop");
-        thread.setDaemon(true);
+        Thread thread = Threads.daemon("outbox-stop", work);
         thread.start();
-        try {
-            thread.join(Math.max(1, timeout.toMillis()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> thread.join(Math.max(1, timeout.toMillis())));
         thread.interrupt();
     }
 }

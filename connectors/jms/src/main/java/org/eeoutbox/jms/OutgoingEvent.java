@@ -1,15 +1,13 @@
 package org.eeoutbox.jms;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.Map;
+import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.jspecify.annotations.Nullable;
 
 /** What the relay hands to the connector. Only a session can turn it into a JMS message. */
@@ -39,13 +37,10 @@ record OutgoingEvent(
     }
 
     private static Message withBody(Session session, byte[] payload, boolean preferText) throws JMSException {
-        if (preferText) {
-            try {
-                return session.createTextMessage(
-                        UTF_8.newDecoder().decode(ByteBuffer.wrap(payload)).toString());
-            } catch (CharacterCodingException binary) {
-                // An encrypted or binary payload survives only as bytes.
-            }
+        // An encrypted or binary payload survives only as bytes.
+        Optional<String> text = preferText ? Utf8Text.of(payload) : Optional.empty();
+        if (text.isPresent()) {
+            return session.createTextMessage(text.get());
         }
         BytesMessage message = session.createBytesMessage();
         message.writeBytes(payload);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and stops the connector's threads. */
@@ -18,22 +19,14 @@ final class ServerThreads {
         try {
             return InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
         } catch (NamingException noServer) {
-            return task -> {
-                Thread thread = new Thread(task, JmsConnector.NAME);
-                thread.setDaemon(true);
-                return thread;
-            };
+            return task -> Threads.daemon(JmsConnector.NAME, task);
         }
     }
 
     /** Lets a thread that was asked to stop finish its transaction, and then interrupts it. */
     static void join(@Nullable Thread thread) {
         if (thread != null) {
-            try {
-                thread.join(STOP_TIMEOUT.toMillis());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(thread, STOP_TIMEOUT.toNanos());
             thread.interrupt();
         }
     }

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,11 +134,7 @@ final class DeadLetters implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
-        try {
-            executor.awaitTermination(1, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> executor.awaitTermination(1, TimeUnit.SECONDS));
         closeProducer();
     }
 }

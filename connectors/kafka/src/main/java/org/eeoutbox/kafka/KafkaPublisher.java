@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
@@ -53,8 +54,7 @@ final class KafkaPublisher implements AutoCloseable {
         this.batchSize = new KafkaBatchSize(
                 Optional.of(settings.number("batch.size")),
                 problem -> AttributeReader.warn(settings.channel(), "batch.size", problem));
-        this.thread = new Thread(this::run, "outbox-kafka-" + settings.channel());
-        thread.setDaemon(true);
+        this.thread = Threads.daemon("outbox-kafka-" + settings.channel(), this::run);
     }
 
     /** Never blocks. The thread starts with the first send, so that a failed deployment leaves none behind. */
@@ -194,10 +194,6 @@ final class KafkaPublisher implements AutoCloseable {
             closed = true;
             thread.interrupt();
         }
-        try {
-            thread.join(STOP_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> thread.join(STOP_MILLIS));
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.kafka.RegistryClient;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -38,11 +39,7 @@ final class SerializingStage implements AutoCloseable {
         this.publisher = publisher;
         this.serializer = new RegistryClient<>(
                 channel, factory, ApplicationLoader.of(SerializingStage.class), RegistryClient.TIMEOUT);
-        this.thread = Executors.newSingleThreadExecutor(task -> {
-            Thread created = new Thread(task, "outbox-serializer-" + channel);
-            created.setDaemon(true);
-            return created;
-        });
+        this.thread = Executors.newSingleThreadExecutor(task -> Threads.daemon("outbox-serializer-" + channel, task));
     }
 
     /** Never blocks. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
+import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one channel, and creates their threads. Thread-safe. */
@@ -76,8 +77,7 @@ final class RabbitConnections implements ThreadFactory {
 
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = new Thread(task, "outbox-rabbitmq-" + channel);
-        thread.setDaemon(true);
+        Thread thread = Threads.daemon("outbox-rabbitmq-" + channel, task);
         thread.setContextClassLoader(application);
         return thread;
     }

@@ -1,7 +1,5 @@
 package org.eeoutbox.internal.consumer;
 
-import java.util.Map;
-import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
  * @param onLast runs whenever {@link #isLastAttempt} returns {@code true}
  */
 @NullMarked
-public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Runnable onLast) implements BrokerRecord {
+public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Runnable onLast)
+        implements ForwardingMetadata {
 
     /**
      * Rejects an attempt below 1.
@@ -36,30 +35,5 @@ public record AttemptMetadata(EventMetadata event, int attempt, boolean last, Ru
             onLast.run();
         }
         return last;
-    }
-
-    @Override
-    public Optional<String> attribute(String name) {
-        return event.attribute(name);
-    }
-
-    @Override
-    public Optional<String> header(String name) {
-        return event.header(name);
-    }
-
-    @Override
-    public Map<String, String> attributes() {
-        return event.attributes();
-    }
-
-    @Override
-    public Map<String, String> headers() {
-        return event.headers();
-    }
-
-    @Override
-    public Map<String, String> details() {
-        return BrokerRecord.detailsOf(event);
     }
 }

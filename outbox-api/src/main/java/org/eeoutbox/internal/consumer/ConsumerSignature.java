@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -188,7 +189,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
         if (!isIncoming(annotation)) {
             return List.of();
         }
-        Object value = value(annotation);
+        Object value = Reflection.member(annotation, "value");
         return value instanceof Annotation[] repeated
                 ? Stream.of(repeated)
                         .flatMap(each -> channels(each).stream())
@@ -250,7 +251,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     public Optional<String> acknowledgment() {
         return Stream.of(incoming().getAnnotations())
                 .filter(each -> each.annotationType().getName().equals(MESSAGING + "Acknowledgment"))
-                .map(each -> value(each).toString())
+                .map(each -> Reflection.member(each, "value").toString())
                 .findFirst();
     }
 
@@ -267,13 +268,5 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     private static boolean has(Stream<AnnotatedElement> places, String... names) {
         return places.flatMap(each -> Stream.of(each.getAnnotations()))
                 .anyMatch(each -> List.of(names).contains(each.annotationType().getName()));
-    }
-
-    private static Object value(Annotation annotation) {
-        try {
-            return annotation.annotationType().getMethod("value").invoke(annotation);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + annotation, e);
-        }
     }
 }

@@ -1,7 +1,5 @@
 package org.eeoutbox.internal.consumer;
 
-import java.util.Map;
-import java.util.Optional;
 import org.eeoutbox.EventMetadata;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,30 +10,4 @@ import org.jspecify.annotations.NullMarked;
  * @param event its attributes and headers
  */
 @NullMarked
-public record RelayedEvent(EventMetadata event) implements BrokerRecord {
-
-    @Override
-    public Optional<String> attribute(String name) {
-        return event.attribute(name);
-    }
-
-    @Override
-    public Optional<String> header(String name) {
-        return event.header(name);
-    }
-
-    @Override
-    public Map<String, String> attributes() {
-        return event.attributes();
-    }
-
-    @Override
-    public Map<String, String> headers() {
-        return event.headers();
-    }
-
-    @Override
-    public Map<String, String> details() {
-        return BrokerRecord.detailsOf(event);
-    }
-}
+public record RelayedEvent(EventMetadata event) implements ForwardingMetadata {}

@@ -115,15 +115,11 @@ public final class DeploymentReport {
     }
 
     private void runPreviews() {
-        Thread thread = Thread.currentThread();
-        ClassLoader previous = thread.getContextClassLoader();
         // JSON-B must find the provider that the application will use.
-        thread.setContextClassLoader(ApplicationLoader.of(owner));
-        try {
+        Threads.withLoader(ApplicationLoader.of(owner), () -> {
             previews.forEach(this::preview);
-        } finally {
-            thread.setContextClassLoader(previous);
-        }
+            return true;
+        });
     }
 
     private void preview(Runnable check) {

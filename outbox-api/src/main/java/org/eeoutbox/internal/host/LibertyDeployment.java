@@ -9,6 +9,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
+import org.eeoutbox.internal.reflect.Types;
 
 /** What a failed deployment needs on Open Liberty. On other servers, the methods find and do nothing. */
 public final class LibertyDeployment {
@@ -62,12 +63,7 @@ public final class LibertyDeployment {
     }
 
     private static boolean isVisible(String className) {
-        try {
-            Class.forName(className, false, LibertyDeployment.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
+        return Types.find(className, LibertyDeployment.class.getClassLoader()).isPresent();
     }
 
     /**

@@ -1,4 +1,4 @@
-/** The module that hosts the outbox. Not API. */
+/** The module that hosts the outbox, and its threads. Not API. */
 @NullMarked
 package org.eeoutbox.internal.host;
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.log.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -115,11 +116,7 @@ public final class RegistryClient<C extends AutoCloseable> implements AutoClosea
         Session current = session;
         if (current != null) {
             current.end();
-            try {
-                current.thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.await(() -> current.thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS));
         }
     }
 

@@ -1,7 +1,9 @@
 package org.eeoutbox.internal.reflect;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -77,6 +79,41 @@ public final class Reflection {
      */
     public static Object implement(Class<?> type, InvocationHandler handler) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+
+    /**
+     * Passes a proxy's call on to its target.
+     *
+     * @param method of a public interface
+     * @param target the object to call
+     * @param arguments as the proxy got them
+     * @return its result
+     * @throws Throwable what the target has thrown, unwrapped
+     */
+    public static @Nullable Object forward(Method method, Object target, @Nullable Object @Nullable [] arguments)
+            throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        }
+    }
+
+    /**
+     * Reads a member of an annotation, whatever the annotation's visibility.
+     *
+     * @param annotation any annotation
+     * @param name a member that it has
+     * @return its value
+     */
+    public static Object member(Annotation annotation, String name) {
+        try {
+            Method member = annotation.annotationType().getMethod(name);
+            member.trySetAccessible();
+            return member.invoke(annotation);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot read " + annotation, e);
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the {@code Map} beans that SmallRye's connectors take configuration from. */
@@ -52,12 +53,7 @@ final class ConfigurationMaps {
     }
 
     private static boolean identifies(Annotation qualifier, String identifier) {
-        Class<?> type = qualifier.annotationType();
-        try {
-            return type.getName().equals(IDENTIFIER)
-                    && identifier.equals(type.getMethod("value").invoke(qualifier));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + qualifier, e);
-        }
+        return qualifier.annotationType().getName().equals(IDENTIFIER)
+                && identifier.equals(Reflection.member(qualifier, "value"));
     }
 }

@@ -10,6 +10,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.IncomingConnectorFactory;
 import org.eclipse.microprofile.reactive.messaging.spi.OutgoingConnectorFactory;
 import org.eclipse.microprofile.reactive.streams.operators.CompletionSubscriber;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.relay.RelayLog;
 import org.jspecify.annotations.NullMarked;
 import org.reactivestreams.Publisher;
@@ -61,15 +62,10 @@ final class DirectConnector {
         if (!direction.isInstance(instance)) {
             throw new OutboxConfigurationException(subject + otherwise + ".");
         }
-        Thread thread = Thread.currentThread();
-        ClassLoader previous = thread.getContextClassLoader();
-        thread.setContextClassLoader(loader);
         try {
-            return opening.apply(direction.cast(instance));
+            return Threads.withLoader(loader, () -> opening.apply(direction.cast(instance)));
         } catch (UnsupportedOperationException e) {
             throw new OutboxConfigurationException(subject + "cannot be fed by the outbox. " + e.getMessage() + ".");
-        } finally {
-            thread.setContextClassLoader(previous);
         }
     }
 

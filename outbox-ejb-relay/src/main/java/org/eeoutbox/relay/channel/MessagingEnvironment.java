@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +39,10 @@ final class MessagingEnvironment {
     private boolean shared;
 
     private static boolean hasApi() {
-        try {
-            Class.forName(
-                    "org.eclipse.microprofile.reactive.messaging.Channel",
-                    false,
-                    MessagingEnvironment.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
+        return Types.find(
+                        "org.eclipse.microprofile.reactive.messaging.Channel",
+                        MessagingEnvironment.class.getClassLoader())
+                .isPresent();
     }
 
     static boolean isOwn(String connector) {
@@ -85,11 +81,7 @@ final class MessagingEnvironment {
     /** Nothing outside a WAR sees its classes. */
     private static boolean sharesOutbox(ClassLoader loader) {
         Class<?> ours = MessagingEnvironment.class;
-        try {
-            return !loader.equals(ours.getClassLoader()) && Class.forName(ours.getName(), false, loader) == ours;
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
+        return !loader.equals(ours.getClassLoader()) && Types.isVisible(ours, loader);
     }
 
     synchronized MessagingSupport support() {

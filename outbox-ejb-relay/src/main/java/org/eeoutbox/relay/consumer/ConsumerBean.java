@@ -26,6 +26,7 @@ import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.internal.tenant.AfterBeginException;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +109,7 @@ record ConsumerBean(
      * business interface.
      */
     private static boolean bypassesEjbContainer(ConsumerMethod consumer, Type view, Method target) {
-        boolean noInterface = !ConsumerMethod.raw(view).isInterface();
+        boolean noInterface = !Types.raw(view).isInterface();
         if (noInterface && target.isBridge() && ApplicationServer.LIBERTY.isCurrent()) {
             return true;
         }
@@ -123,7 +124,7 @@ record ConsumerBean(
      */
     private static Optional<Map.Entry<Type, Method>> view(ConsumerSignature signature, Bean<?> bean) {
         return bean.getTypes().stream()
-                .flatMap(type -> Stream.of(ConsumerMethod.raw(type).getMethods())
+                .flatMap(type -> Stream.of(Types.raw(type).getMethods())
                         .filter(signature::matches)
                         .map(method -> Map.entry(type, method)))
                 .min(Comparator.comparing(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
 
@@ -95,7 +96,7 @@ public final class ConsumerDiscovery {
                 .filter(member -> member.isAnnotationPresent(Produces.class));
         return Stream.concat(Stream.of(type), producers)
                 .anyMatch(bean -> bean.getBaseType().getTypeName().equals(CONFIGURATION_MAP)
-                        || EventClasses.hierarchy(ConsumerMethod.raw(bean.getBaseType())).stream()
+                        || EventClasses.hierarchy(Types.raw(bean.getBaseType())).stream()
                                 .anyMatch(each ->
                                         MESSAGE_HOOK.matcher(each.getName()).matches()));
     }

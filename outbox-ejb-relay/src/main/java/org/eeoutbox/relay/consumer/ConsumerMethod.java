@@ -24,6 +24,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.LazyResults;
+import org.eeoutbox.internal.reflect.Types;
 
 /**
  * An {@code @Incoming} method of a bean class, with the properties that follow from its signature.
@@ -169,11 +170,6 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return signature.resolve(type);
     }
 
-    static Class<?> raw(Type type) {
-        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-        return raw instanceof Class<?> plain ? plain : Object.class;
-    }
-
     /**
      * Whether only the outbox can call this method, because Reactive Messaging could not supply its arguments or its
      * event id with any connector.
@@ -184,7 +180,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         }
         return payloads().size() == 1
                 && (payload().isAnnotationPresent(ConsumedEvent.class)
-                        || raw(payloadType()).isAnnotationPresent(ConsumedEvent.class)
+                        || Types.raw(payloadType()).isAnnotationPresent(ConsumedEvent.class)
                         || (idempotentName().isPresent() && unsupported().isEmpty() && !mayCarryId()));
     }
 
@@ -199,13 +195,13 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
     }
 
     boolean takesApplicationClass() {
-        return unsupported().isEmpty() && !raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
+        return unsupported().isEmpty() && !Types.raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
     }
 
     /** Returns why the delivery engine cannot call the method, with the fix. Empty if it can. */
     Optional<String> unsupported() {
         if (payloads().size() != 1
-                || OF_CONNECTOR.matcher(raw(payloadType()).getName()).matches()
+                || OF_CONNECTOR.matcher(Types.raw(payloadType()).getName()).matches()
                 || payload().isAnnotationPresent(EventId.class)
                 || payload().getType() == ReceivedEvent.class) {
             return Optional.of(

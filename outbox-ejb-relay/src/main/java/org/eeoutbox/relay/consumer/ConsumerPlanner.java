@@ -24,6 +24,7 @@ import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
@@ -282,7 +283,7 @@ public final class ConsumerPlanner {
                 found.add(plan.channel());
                 plan.methods().values().stream()
                         .flatMap(selector -> selector.choices().stream())
-                        .flatMap(choice -> EventClasses.hierarchy(ConsumerMethod.raw(choice.javaType())).stream())
+                        .flatMap(choice -> EventClasses.hierarchy(Types.raw(choice.javaType())).stream())
                         .filter(facts.eventClasses()::contains)
                         .forEach(type -> found.add(channelOf(type)));
             }

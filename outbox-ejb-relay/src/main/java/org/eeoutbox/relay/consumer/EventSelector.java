@@ -14,6 +14,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,8 @@ public record EventSelector(List<Choice> choices) {
         }
 
         boolean overlaps(Choice other) {
-            Class<?> own = ConsumerMethod.raw(javaType);
-            Class<?> others = ConsumerMethod.raw(other.javaType);
+            Class<?> own = Types.raw(javaType);
+            Class<?> others = Types.raw(other.javaType);
             return (type == null || other.type == null || type.equals(other.type))
                     && (subtype == null
                             || other.subtype == null
@@ -55,7 +56,7 @@ public record EventSelector(List<Choice> choices) {
         private int depth() {
             return subtype == null
                     ? 0
-                    : EventClasses.hierarchy(ConsumerMethod.raw(javaType)).size();
+                    : EventClasses.hierarchy(Types.raw(javaType)).size();
         }
     }
 
@@ -80,7 +81,7 @@ public record EventSelector(List<Choice> choices) {
     }
 
     private static List<Choice> choices(Type declared, Set<Class<?>> eventClasses, Config config) {
-        Class<?> root = ConsumerMethod.raw(declared);
+        Class<?> root = Types.raw(declared);
         return Stream.of(
                         Stream.of(root),
                         eventClasses.stream(),
@@ -121,7 +122,7 @@ public record EventSelector(List<Choice> choices) {
      * class wins over an interface.
      */
     private static Optional<Choice> choice(Type javaType, Config config) {
-        Class<?> actual = ConsumerMethod.raw(javaType);
+        Class<?> actual = Types.raw(javaType);
         List<Class<?>> marked = EventClasses.hierarchy(actual).stream()
                 .filter(each -> declaredBy(each, config).isPresent())
                 .toList();
@@ -161,11 +162,11 @@ public record EventSelector(List<Choice> choices) {
      * asked for that subtype.
      */
     Optional<Choice> fallback(Choice chosen, EventMetadata event) {
-        Class<?> own = ConsumerMethod.raw(chosen.javaType());
+        Class<?> own = Types.raw(chosen.javaType());
         return choices.stream()
                 .filter(choice -> choice.matches(event))
                 .filter(choice -> {
-                    Class<?> base = ConsumerMethod.raw(choice.javaType());
+                    Class<?> base = Types.raw(choice.javaType());
                     return base != own
                             && base.isAssignableFrom(own)
                             && !base.isSealed()

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
@@ -164,7 +165,7 @@ record IncomingReader(
                 || PayloadFormats.kafkaSerializer(channel, config).isPresent()
                 || facts.methodsOf(channel).stream()
                         .anyMatch(each -> each.unsupported().isEmpty()
-                                && formats.ofGenerated(ConsumerMethod.raw(each.payloadType()))
+                                && formats.ofGenerated(Types.raw(each.payloadType()))
                                         .isPresent());
         return binding(given).filter(each -> applies).flatMap(each -> each.deserializer(settings(name, given)));
     }

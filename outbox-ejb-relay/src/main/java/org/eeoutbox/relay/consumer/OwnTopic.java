@@ -17,6 +17,7 @@ import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.spi.EventClasses;
@@ -70,7 +71,7 @@ public final class OwnTopic {
         }
         Set<Class<?>> family = family(type);
         if (choice.subtype() != null) {
-            Class<?> taken = ConsumerMethod.raw(choice.javaType());
+            Class<?> taken = Types.raw(choice.javaType());
             EventClasses.hierarchy(taken).stream()
                     .filter(each -> each.getClassLoader() != null)
                     .forEach(family::add);
@@ -139,7 +140,7 @@ public final class OwnTopic {
     public static boolean canRead(TypedConsumer consumer, EventMetadata event) {
         return consumer.methods().stream()
                 .flatMap(method -> method.selector().select(event).stream())
-                .anyMatch(choice -> !needsSubclass(ConsumerMethod.raw(choice.javaType())));
+                .anyMatch(choice -> !needsSubclass(Types.raw(choice.javaType())));
     }
 
     /** With an annotation such as {@code @JsonbTypeInfo}, the deserializer finds the subclass by the payload. */

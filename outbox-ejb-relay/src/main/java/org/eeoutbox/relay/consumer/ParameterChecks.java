@@ -18,6 +18,7 @@ import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
@@ -77,8 +78,8 @@ final class ParameterChecks {
 
     /** Events of an abstract class are read as its subclasses, and those of an unreadable subclass as its open base class. */
     private static boolean replaces(Choice other, Choice choice) {
-        Class<?> own = ConsumerMethod.raw(choice.javaType());
-        Class<?> others = ConsumerMethod.raw(other.javaType());
+        Class<?> own = Types.raw(choice.javaType());
+        Class<?> others = Types.raw(other.javaType());
         if (Modifier.isAbstract(own.getModifiers())) {
             return own != others;
         }
@@ -91,7 +92,7 @@ final class ParameterChecks {
 
     private List<String> find(ConsumerPlan plan, Type type) {
         try {
-            if (mapping.formats().all().stream().anyMatch(format -> format.supports(ConsumerMethod.raw(type)))) {
+            if (mapping.formats().all().stream().anyMatch(format -> format.supports(Types.raw(type)))) {
                 return List.of();
             }
             if (mapping.deserializer() != null) {
@@ -101,7 +102,7 @@ final class ParameterChecks {
                         : List.of();
             }
             boolean ownEvent = plan.source() != ConsumerPlan.Source.CONNECTOR
-                    && EventClasses.hierarchy(ConsumerMethod.raw(type)).stream()
+                    && EventClasses.hierarchy(Types.raw(type)).stream()
                             .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
             if (!(ownEvent && mapping.writesWithJsonb())) {
                 firstChannelByForeignType.putIfAbsent(type, plan.channel());

@@ -23,6 +23,7 @@ import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ChannelDeserializer.Deserialized;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
@@ -86,13 +87,13 @@ final class PayloadDecoder {
     Object decode(Envelope event, Type type, int version) {
         Object payload = event.payload() instanceof Deserialized result ? result.value() : event.payload();
         if (!(payload instanceof byte[] received)) {
-            if (payload == null || ConsumerMethod.raw(type).isInstance(payload)) {
+            if (payload == null || Types.raw(type).isInstance(payload)) {
                 return payload;
             }
-            Optional<PayloadFormat> generated = formats.ofGenerated(ConsumerMethod.raw(type));
+            Optional<PayloadFormat> generated = formats.ofGenerated(Types.raw(type));
             if (generated.isPresent()) {
                 requireNotNewer(event.metadata(), version);
-                Class<?> target = ConsumerMethod.raw(type);
+                Class<?> target = Types.raw(type);
                 return parse(
                         type,
                         FORMAT_ADVICE,
@@ -107,11 +108,11 @@ final class PayloadDecoder {
         byte[] clear = decrypt(received, event.metadata());
         Optional<PayloadFormat> format = type.equals(byte[].class) || type.equals(String.class)
                 ? Optional.empty()
-                : formats.forReading(event.metadata(), ConsumerMethod.raw(type));
+                : formats.forReading(event.metadata(), Types.raw(type));
         if (format.isPresent()) {
             // Upcasters work only on JSON. A format such as Avro reads earlier versions by its own rules.
             requireNotNewer(event.metadata(), version);
-            return parse(type, FORMAT_ADVICE, () -> format.get().deserialize(clear, ConsumerMethod.raw(type)));
+            return parse(type, FORMAT_ADVICE, () -> format.get().deserialize(clear, Types.raw(type)));
         }
         byte[] bytes = upcast(clear, event.metadata(), version);
         if (type.equals(byte[].class)) {
@@ -161,8 +162,7 @@ final class PayloadDecoder {
     }
 
     boolean isGenerated(Type type) {
-        return !formats.all().isEmpty()
-                && formats.ofGenerated(ConsumerMethod.raw(type)).isPresent();
+        return !formats.all().isEmpty() && formats.ofGenerated(Types.raw(type)).isPresent();
     }
 
     boolean isEncrypted(EventMetadata event) {

@@ -19,6 +19,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 
@@ -72,7 +73,7 @@ final class RenameWatch {
         private final boolean takesAll;
 
         Seen(Type target) {
-            takesAll = EventClasses.hierarchy(ConsumerMethod.raw(target)).stream()
+            takesAll = EventClasses.hierarchy(Types.raw(target)).stream()
                     .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
         }
 
@@ -141,7 +142,7 @@ final class RenameWatch {
     Set<String> ignoredBy(Type target, byte[] payload) {
         // A nested object of the same class cannot be told from the outer one.
         List<UnmatchedProperties> own = compare(payload, target).stream()
-                .filter(object -> object.owner() == ConsumerMethod.raw(target))
+                .filter(object -> object.owner() == Types.raw(target))
                 .toList();
         return own.size() == 1 ? Set.copyOf(own.get(0).unknown()) : Set.of();
     }

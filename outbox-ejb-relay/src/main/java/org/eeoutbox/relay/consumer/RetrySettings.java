@@ -24,6 +24,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
 import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -216,7 +217,7 @@ public final class RetrySettings {
 
     private Class<?> exception(String key, String name, List<ClassLoader> loaders) {
         Class<?> type = loaders.stream()
-                .flatMap(loader -> load(name, loader).stream())
+                .flatMap(loader -> Types.find(name, loader).stream())
                 .findFirst()
                 .orElseThrow(() -> invalid(
                         key,
@@ -226,14 +227,6 @@ public final class RetrySettings {
             throw invalid(key, "a list of exception classes, but " + name + " does not extend Throwable");
         }
         return type;
-    }
-
-    private static Optional<Class<?>> load(String name, ClassLoader loader) {
-        try {
-            return Optional.of(Class.forName(name, false, loader));
-        } catch (ClassNotFoundException | LinkageError e) {
-            return Optional.empty();
-        }
     }
 
     private OutboxConfigurationException invalid(String key, String rule) {

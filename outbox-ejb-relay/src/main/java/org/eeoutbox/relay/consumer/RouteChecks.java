@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
@@ -26,7 +27,7 @@ final class RouteChecks {
         TreeSet<String> channels = new TreeSet<>();
         for (EventSelector.Choice choice : selector.choices()) {
             String type = choice.type();
-            var hierarchy = EventClasses.hierarchy(ConsumerMethod.raw(choice.javaType()));
+            var hierarchy = EventClasses.hierarchy(Types.raw(choice.javaType()));
             if (type == null
                     || method.payload().isAnnotationPresent(ConsumedEvent.class)
                     || hierarchy.stream().anyMatch(each -> each.isAnnotationPresent(ConsumedEvent.class))) {

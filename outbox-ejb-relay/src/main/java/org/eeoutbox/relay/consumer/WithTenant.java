@@ -4,21 +4,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.ForwardingMetadata;
 import org.eeoutbox.internal.consumer.RelayedEvent;
 import org.eeoutbox.internal.tenant.TenantNames;
 
 /** Shows a tenant as an attribute of an event that did not arrive with it. Immutable. */
-public final class WithTenant implements BrokerRecord {
-
-    private final EventMetadata event;
-    private final String tenant;
-
-    private WithTenant(EventMetadata event, String tenant) {
-        this.event = event;
-        this.tenant = tenant;
-    }
+public record WithTenant(EventMetadata event, String tenantName) implements ForwardingMetadata {
 
     /**
      * Returns an event with the given tenant as an attribute. The result keeps the event's broker details, and a {@link
@@ -39,28 +31,13 @@ public final class WithTenant implements BrokerRecord {
 
     @Override
     public Optional<String> attribute(String name) {
-        return name.equals(TenantNames.ATTRIBUTE) ? Optional.of(tenant) : event.attribute(name);
-    }
-
-    @Override
-    public Optional<String> header(String name) {
-        return event.header(name);
+        return name.equals(TenantNames.ATTRIBUTE) ? Optional.of(tenantName) : event.attribute(name);
     }
 
     @Override
     public Map<String, String> attributes() {
         Map<String, String> all = new TreeMap<>(event.attributes());
-        all.put(TenantNames.ATTRIBUTE, tenant);
+        all.put(TenantNames.ATTRIBUTE, tenantName);
         return all;
-    }
-
-    @Override
-    public Map<String, String> headers() {
-        return event.headers();
-    }
-
-    @Override
-    public Map<String, String> details() {
-        return BrokerRecord.detailsOf(event);
     }
 }

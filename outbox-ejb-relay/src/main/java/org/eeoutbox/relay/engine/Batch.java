@@ -224,10 +224,10 @@ final class Batch {
             }
         }
         if (found > 0) {
-            listeners.settled(shard.id, found);
+            listeners.tell(each -> each.settled(shard.id, found));
         }
         if (found < acked) {
-            listeners.settledElsewhere(shard.id, acked - found);
+            listeners.tell(each -> each.settledElsewhere(shard.id, acked - found));
         }
         parked.forEach((send, failure) -> Failures.report(send, failure, listeners));
     }

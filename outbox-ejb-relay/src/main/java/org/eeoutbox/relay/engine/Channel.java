@@ -123,7 +123,7 @@ final class Channel {
         }
         // One event that nobody takes would make every node that tries it seem dead.
         if (forCertain || suspects.areSeveral()) {
-            listeners.paused(name, Duration.ofNanos(delay), cause);
+            listeners.tell(each -> each.paused(name, Duration.ofNanos(delay), cause));
         }
     }
 
@@ -138,7 +138,7 @@ final class Channel {
     /** A trouble that is just being told is told first. */
     private synchronized void resume() {
         if (troubles.getAndSet(0) > 0) {
-            listeners.resumed(name);
+            listeners.tell(each -> each.resumed(name));
         }
     }
 }

@@ -113,7 +113,7 @@ final class ClaimCycle {
         for (Batch batch : batches) {
             Claim claim = claims.get(batch.shard.id);
             if (claim == null) {
-                relay.listeners().heldElsewhere(batch.shard.id);
+                relay.listeners().tell(each -> each.heldElsewhere(batch.shard.id));
                 ledger.close(batch);
             } else {
                 sender.start(batch, load(batch, claim, busy, limits));
@@ -162,7 +162,7 @@ final class ClaimCycle {
         if (claim.isPresent()) {
             sender.start(batch, heads);
         } else {
-            relay.listeners().heldElsewhere(shard.id);
+            relay.listeners().tell(each -> each.heldElsewhere(shard.id));
             ledger.close(batch);
         }
     }
@@ -231,7 +231,7 @@ final class ClaimCycle {
         transaction.settleAll();
         for (Batch batch : transaction.batches()) {
             if (batch.count(SendState.SENT) > 0 && !channel.destination().tracksSends()) {
-                relay.listeners().holdEnded(batch.shard.id, batch.count(SendState.SENT));
+                relay.listeners().tell(each -> each.holdEnded(batch.shard.id, batch.count(SendState.SENT)));
             }
         }
     }

@@ -124,7 +124,7 @@ final class Failures {
     /** Reports a failure that has been settled. */
     static void report(Send send, Failed failed, Listeners listeners) {
         if (!NO_ERRORS.contains(failed.kind())) {
-            listeners.failureSettled(new SettledFailure(failed, Optional.ofNullable(send.decision)));
+            listeners.tell(each -> each.failureSettled(new SettledFailure(failed, Optional.ofNullable(send.decision))));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
@@ -248,7 +249,7 @@ public final class Relay {
         } catch (VirtualMachineError e) {
             throw e;
         } catch (Throwable e) {
-            listeners.workerFailed(channel.name(), e);
+            listeners.tell(each -> each.workerFailed(channel.name(), e));
         }
     }
 
@@ -276,7 +277,7 @@ public final class Relay {
         active.removeIf(name -> channels.get(name).destination().isPaused());
         Set<ShardId> pending = store.pending(active);
         health.looked(!pending.isEmpty());
-        listeners.looked(pending);
+        listeners.tell(each -> each.looked(pending));
         wake(pending);
         return !pending.isEmpty();
     }
@@ -297,7 +298,7 @@ public final class Relay {
                         man(post);
                     }
                 } catch (RuntimeException e) {
-                    listeners.workerFailed(post.worker.channel(), e);
+                    listeners.tell(each -> each.workerFailed(post.worker.channel(), e));
                 }
             }
         }
@@ -383,11 +384,7 @@ public final class Relay {
     private static boolean ended(Post post, long millis) {
         Thread thread = post.thread;
         if (thread != null) {
-            try {
-                thread.join(millis);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.await(() -> thread.join(millis));
         }
         return !post.isManned();
     }

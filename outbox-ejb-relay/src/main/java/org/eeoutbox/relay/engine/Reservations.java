@@ -82,7 +82,7 @@ final class Reservations {
             if (send.state() == SendState.SENT && !kept.contains(send.event.id())) {
                 destination.cancel(send.event);
                 batch.move(send, SendState.ABORTED);
-                relay.listeners().aborted(send.event);
+                relay.listeners().tell(each -> each.aborted(send.event));
             }
         }
     }

@@ -97,7 +97,7 @@ final class Sender {
         batch.shard.hasHeldRetries = !held.isEmpty();
         batch.destination =
                 destination.open(() -> heads.stream().map(Send::chain).toList());
-        relay.listeners().claimed(batch.shard.id, events.size());
+        relay.listeners().tell(each -> each.claimed(batch.shard.id, events.size()));
         if (!kept.isEmpty()) {
             // An event cannot be postponed while it has predecessors in the claim.
             Map<Chain, Claimed> firsts =
@@ -176,7 +176,7 @@ final class Sender {
             throw e;
         } catch (Throwable e) {
             // It names no event. Sent one by one, the event that causes it fails alone.
-            relay.listeners().workerFailed(channel.name(), e);
+            relay.listeners().tell(each -> each.workerFailed(channel.name(), e));
             sends.forEach(send -> send.accept(SendResult.ABORTED));
         }
     }
@@ -226,7 +226,7 @@ final class Sender {
         send.sentAt = now;
         send.confirmedBefore = channel.suspects().confirmations();
         send.batch.move(send, SendState.SENT);
-        relay.listeners().sent(send.event);
+        relay.listeners().tell(each -> each.sent(send.event));
     }
 
     private void send(Send send) {
@@ -270,7 +270,7 @@ final class Sender {
         if (send.state() != SendState.SENT) {
             // It has timed out or was aborted, and a later claim may have sent the event again.
             if (send.result() instanceof Acked) {
-                relay.listeners().ackedTooLate(send.event);
+                relay.listeners().tell(each -> each.ackedTooLate(send.event));
             } else if (send.result() instanceof Refused nack
                     && NOT_THE_EVENTS.contains(relay.failures().sort(send.event, nack.cause()))) {
                 channel.suspects().excuse(send.event.id());
@@ -289,7 +289,7 @@ final class Sender {
 
     private void abort(Send send) {
         send.batch.move(send, SendState.ABORTED);
-        relay.listeners().aborted(send.event);
+        relay.listeners().tell(each -> each.aborted(send.event));
     }
 
     private void confirmed(Send send) {
@@ -298,12 +298,12 @@ final class Sender {
         brokerLatency = destination.tracksSends() ? 0 : send.nanosToAnswer();
         channel.confirmed(send.event.id());
         if (send.claimed.isRetry()) {
-            relay.listeners().recovered(send.event);
+            relay.listeners().tell(each -> each.recovered(send.event));
         }
         if (send.claimed.isReplay()) {
-            relay.listeners().replayed(send.event, send.nanosToAnswer());
+            relay.listeners().tell(each -> each.replayed(send.event, send.nanosToAnswer()));
         } else {
-            relay.listeners().acked(send.event, send.nanosToAnswer());
+            relay.listeners().tell(each -> each.acked(send.event, send.nanosToAnswer()));
         }
         if (send.successor != null && hasTimeForAnotherAck()) {
             offer(send.successor);
@@ -322,7 +322,7 @@ final class Sender {
         }
         Failures failures = relay.failures();
         if (result instanceof Refused nack) {
-            relay.listeners().failed(send.event, nack.cause());
+            relay.listeners().tell(each -> each.failed(send.event, nack.cause()));
             Trouble trouble = failures.sort(send.event, nack.cause());
             blame(send, trouble, nack.cause(), timedOut, last -> failures.attempt(send.claimed, nack.cause(), last));
         } else if (result instanceof Decided decided) {
@@ -337,10 +337,10 @@ final class Sender {
         Failures failures = relay.failures();
         if (decided.postpones()) {
             // Nothing is wrong with the event or with the channel, so there is nothing to classify.
-            relay.listeners().aborted(send.event);
+            relay.listeners().tell(each -> each.aborted(send.event));
             send.batch.fail(send, failures.decided(send.claimed, decided, false));
         } else {
-            relay.listeners().consumerFailed(send.event, decided.cause());
+            relay.listeners().tell(each -> each.consumerFailed(send.event, decided.cause()));
             Trouble trouble = failures.sort(send.event, decided);
             blame(send, trouble, decided.cause(), false, last -> failures.decided(send.claimed, decided, last));
         }

@@ -28,7 +28,7 @@ final class StoreHealth {
     /** A look has failed. */
     synchronized void failed(Throwable cause) {
         failing = true;
-        listeners.storeFailed(cause);
+        listeners.tell(each -> each.storeFailed(cause));
     }
 
     /** A claim or a settlement has failed. */
@@ -56,7 +56,7 @@ final class StoreHealth {
         if (failing) {
             failing = false;
             refuses = false;
-            listeners.storeRecovered();
+            listeners.tell(RelayListener::storeRecovered);
         }
     }
 }

@@ -112,11 +112,11 @@ final class Worker implements Runnable {
         try {
             return iterate();
         } catch (VirtualMachineError e) {
-            relay.listeners().workerFailed(channel.name(), e);
+            relay.listeners().tell(each -> each.workerFailed(channel.name(), e));
             throw e;
         } catch (Throwable e) {
             // A fault of ours or of a driver must not stop the delivery for good.
-            relay.listeners().workerFailed(channel.name(), e);
+            relay.listeners().tell(each -> each.workerFailed(channel.name(), e));
             backOff();
             pause = relay.backoff().after(1);
             return relay.stop().remaining(now()) > 0;
@@ -179,7 +179,7 @@ final class Worker implements Runnable {
     private void quit() {
         ledger.flush();
         if (ledger.events() > 0) {
-            relay.listeners().stoppedUnanswered(channel.name(), ledger.events());
+            relay.listeners().tell(each -> each.stoppedUnanswered(channel.name(), ledger.events()));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,13 +26,6 @@ final class ClientDefinitions {
     }
 
     private static ConfigDef withKafkasLoader(Supplier<ConfigDef> definition) {
-        Thread thread = Thread.currentThread();
-        ClassLoader previous = thread.getContextClassLoader();
-        thread.setContextClassLoader(ConfigDef.class.getClassLoader());
-        try {
-            return definition.get();
-        } finally {
-            thread.setContextClassLoader(previous);
-        }
+        return Threads.withLoader(ConfigDef.class.getClassLoader(), definition);
     }
 }

@@ -3,7 +3,7 @@ package org.eeoutbox.relay.stores;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.relay.RelayLog;
 
 /** One run of something that may hang, on a thread that ends with it. Thread-safe. */
@@ -68,11 +68,7 @@ final class BackgroundTask {
         long until = System.nanoTime() + STOP_TIME.toNanos();
         for (BackgroundTask chore : chores) {
             for (Thread thread : chore.running) {
-                try {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, until - System.nanoTime());
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
+                Threads.join(thread, until - System.nanoTime());
             }
             chore.interrupt();
         }

@@ -30,6 +30,7 @@ import org.eeoutbox.internal.config.UnsetVariables;
 import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.PayloadBeans;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.jpa.retention.ReaderSettings;
@@ -268,11 +269,7 @@ public class CaptureDeployment {
         if (capture != null || registryOfThread().isPresent()) {
             return;
         }
-        try {
-            served.await(LONGEST_START_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> served.await(LONGEST_START_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Empty on a thread that is not the container's. */

@@ -15,12 +15,11 @@ import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.host.DeploymentReport;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.jpa.wiring.MissingRelay;
 import org.eeoutbox.spi.ApplicationLoader;
 
@@ -61,7 +60,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
                         .map(each -> each.annotationType().getName()))) {
             return;
         }
-        Class<?> type = rawType(observer.getObservedType());
+        Class<?> type = Types.raw(observer.getObservedType());
         boolean insideFire = !observer.isAsync() && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS;
         addObserver(type.getName(), insideFire);
         // An extension's observers are announced before the configuration is known.
@@ -76,11 +75,6 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         } catch (OutboxConfigurationException reportedByTheCheck) {
             return false;
         }
-    }
-
-    private static Class<?> rawType(Type type) {
-        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-        return raw instanceof Class<?> plain ? plain : Object.class;
     }
 
     void register(@Observes AfterBeanDiscovery discovery) {

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -114,16 +115,9 @@ final class QualifiedConsumers {
         return one.annotationType() == other.annotationType()
                 && Stream.of(one.annotationType().getDeclaredMethods())
                         .filter(member -> !member.isSynthetic() && !member.isAnnotationPresent(Nonbinding.class))
-                        .allMatch(member -> Objects.deepEquals(valueOf(member, one), valueOf(member, other)));
-    }
-
-    private static Object valueOf(Method member, Annotation qualifier) {
-        try {
-            member.trySetAccessible();
-            return member.invoke(qualifier);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + member, e);
-        }
+                        .map(Method::getName)
+                        .allMatch(name ->
+                                Objects.deepEquals(Reflection.member(one, name), Reflection.member(other, name)));
     }
 
     private static Mistake mistake(Requirement unmet, Class<?> fired, int refusedFrom) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.EventClasses;
 
 /** Looks up names as a class of the platform or a supertype sees them, or else as the application does. Initialises none. */
@@ -34,16 +35,10 @@ record VisibleClasses(Class<?> origin, ClassLoader application) {
     }
 
     private Optional<Class<?>> find(String name, List<Class<?>> neighbours) {
-        for (ClassLoader loader : Stream.concat(neighbours.stream().map(Class::getClassLoader), Stream.of(application))
+        return Stream.concat(neighbours.stream().map(Class::getClassLoader), Stream.of(application))
                 .distinct()
-                .toList()) {
-            try {
-                return Optional.of(Class.forName(name, false, loader));
-            } catch (ClassNotFoundException | LinkageError e) {
-                // The next loader may have it.
-            }
-        }
-        return Optional.empty();
+                .flatMap(loader -> Types.find(name, loader).stream())
+                .findFirst();
     }
 
     private static List<String> missingMembers(Class<?> type, List<String> wanted) {

@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.inbox;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
@@ -21,6 +20,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.reflect.Reflection;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.KafkaReader;
@@ -110,17 +110,9 @@ record IncomingMessage(Message<?> message) {
 
     private Optional<Object> wrapped(ClassLoader application) {
         try {
-            return RECORDS.computeIfAbsent(application, IncomingMessage::recordClass)
+            return RECORDS.computeIfAbsent(application, loader -> Types.find(KafkaReader.RECORD, loader))
                     .map(message::unwrap);
         } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<Class<?>> recordClass(ClassLoader application) {
-        try {
-            return Optional.of(Class.forName(KafkaReader.RECORD, false, application));
-        } catch (ClassNotFoundException e) {
             return Optional.empty();
         }
     }
@@ -140,11 +132,7 @@ record IncomingMessage(Message<?> message) {
                 // A copy must not get the connector's own ack and nack.
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
-            try {
-                return method.getName().equals("getPayload") ? payload : method.invoke(message, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
+            return method.getName().equals("getPayload") ? payload : Reflection.forward(method, message, arguments);
         };
         return Proxy.newProxyInstance(message.getClass().getClassLoader(), interfaces, handler);
     }

@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.jdbc;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -102,11 +102,7 @@ final class TimedConnection implements InvocationHandler {
             closed = true;
             restore();
         }
-        try {
-            return method.invoke(connection, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        }
+        return Reflection.forward(method, connection, arguments);
     }
 
     /** A lost connection does not raise the timeout, or each one would block the relay longer than the last. */

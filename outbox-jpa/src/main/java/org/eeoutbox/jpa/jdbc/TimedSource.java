@@ -1,11 +1,8 @@
 package org.eeoutbox.jpa.jdbc;
 
-import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * is silently lost then blocks no thread forever, and the application's own statements stay unlimited. Thread-safe.
  */
 @NullMarked
-public final class TimedSource implements DataSource {
+public final class TimedSource implements ForwardingSource {
 
     private static final Duration RELAY = Duration.ofSeconds(30);
 
@@ -56,37 +53,7 @@ public final class TimedSource implements DataSource {
     }
 
     @Override
-    public PrintWriter getLogWriter() throws SQLException {
-        return pool.getLogWriter();
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter writer) throws SQLException {
-        pool.setLogWriter(writer);
-    }
-
-    @Override
-    public int getLoginTimeout() throws SQLException {
-        return pool.getLoginTimeout();
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        pool.setLoginTimeout(seconds);
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return pool.getParentLogger();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return pool.unwrap(type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return pool.isWrapperFor(type);
+    public DataSource target() {
+        return pool;
     }
 }

@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.operations;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eeoutbox.jpa.operations.tables.Operator;
-import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.NullMarked;
@@ -42,11 +41,6 @@ interface Access {
     /** Runs an operator's work after which events may be due. */
     default <T> T change(Subject subject, Function<Operator, T> work) {
         return run(Role.OPERATOR, subject, work);
-    }
-
-    /** Runs one transaction whose arguments name no tenant. */
-    default <T> T read(Role role, String what, Session.Work<T> work) {
-        return run(role, Subject.NONE, operator -> operator.run(what, work));
     }
 
     /** The access of a tool, which may do all that its database user may. */

@@ -4,7 +4,6 @@ import static org.eeoutbox.jpa.operations.Access.Role.OPERATOR;
 import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.UUID;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.internal.operations.PrivilegeReport;
-import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RoleAudit;
@@ -67,28 +65,16 @@ import org.jspecify.annotations.NullMarked;
 /** The read-only views, built like {@link GuardedOperations}. */
 @NullMarked
 @ApplicationScoped
-public class GuardedInspection implements OutboxInspection, PrivilegeReport, EffectNotes, DiagnosedOverview.Source {
-
-    @Inject
-    private Stores stores;
-
-    @Inject
-    private OperatorContext context;
-
-    /** Present in the instances for a chosen store and for a tool, which are no beans and get no injection. */
-    private final Optional<Access> given;
+public class GuardedInspection extends Guarded
+        implements OutboxInspection, PrivilegeReport, EffectNotes, DiagnosedOverview.Source {
 
     /** For CDI. */
     protected GuardedInspection() {
-        given = Optional.empty();
+        super(Optional.empty());
     }
 
     GuardedInspection(Access access) {
-        given = Optional.of(access);
-    }
-
-    private Access access() {
-        return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+        super(Optional.of(access));
     }
 
     @Override
@@ -110,27 +96,25 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public DiagnosedOverview diagnose(Map<String, String> busiest) {
-        return access().read(
-                        VIEWER,
-                        "read the overview",
-                        session -> new OverviewQuery(
-                                        session.sql(),
-                                        session.sql().now(),
-                                        session.stoppedChannels(),
-                                        session.consumers().subscriptions(),
-                                        session.consumers().reports())
-                                .read(busiest));
+        return read(
+                VIEWER,
+                "read the overview",
+                session -> new OverviewQuery(
+                                session.sql(),
+                                session.sql().now(),
+                                session.stoppedChannels(),
+                                session.consumers().subscriptions(),
+                                session.consumers().reports())
+                        .read(busiest));
     }
 
     @Override
     public Optional<String> missingPrivileges(String role) {
-        return access().run(
-                        VIEWER,
-                        Subject.NONE,
-                        operator -> operator.run(
-                                "check the privileges",
-                                session -> missingPrivileges(
-                                        session, operator.schema().names(), role)));
+        return view(
+                Subject.NONE,
+                operator -> operator.run(
+                        "check the privileges",
+                        session -> missingPrivileges(session, operator.schema().names(), role)));
     }
 
     private static Optional<String> missingPrivileges(Session session, Names names, String role) throws SQLException {
@@ -150,16 +134,12 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
     @Override
     public List<String> pausedChannels() {
         String paused = "SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL ORDER BY channel";
-        return access().read(
-                        VIEWER,
-                        "list the paused channels",
-                        session -> session.sql().list(row -> row.getString(1), paused));
+        return read(VIEWER, "list the paused channels", session -> session.sql().list(row -> row.getString(1), paused));
     }
 
     @Override
     public List<ConsumerPause> pausedConsumers() {
-        return access()
-                .read(
+        return read(
                         VIEWER,
                         "list the paused consumers",
                         session -> session.consumers().subscriptions())
@@ -170,18 +150,17 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public List<ConsumerGap> consumerGaps() {
-        return access().read(
-                        VIEWER, "list what consumers have missed", session -> new RolloutTable(session.sql()).gaps());
+        return read(VIEWER, "list what consumers have missed", session -> new RolloutTable(session.sql()).gaps());
     }
 
     @Override
     public Map<String, List<String>> consumersByChannel() {
-        return access().run(VIEWER, Subject.NONE, Summaries::consumersByChannel);
+        return view(Subject.NONE, Summaries::consumersByChannel);
     }
 
     @Override
     public List<AffectedConsumers> affectedConsumers(EventCriteria criteria) {
-        return access().run(VIEWER, Subject.of(criteria), operator -> {
+        return view(Subject.of(criteria), operator -> {
             ChannelConsumers consumers = operator.run("list the registered consumers", ChannelConsumers::read);
             return EventQuery.of(criteria).channels(operator).stream()
                     .map(consumers::of)
@@ -191,7 +170,7 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public List<String> beforeSending(EventCriteria criteria) {
-        return access().run(VIEWER, Subject.of(criteria), operator -> {
+        return view(Subject.of(criteria), operator -> {
             EffectQuery effects = new EffectQuery(operator);
             return criteria.state() == EventState.PUBLISHED
                     ? effects.ofReplay(Replay.selection(operator, criteria))
@@ -201,28 +180,26 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public List<String> afterCatchUp(EventCriteria criteria, Set<String> types, String consumer, long missed) {
-        return access().run(
-                        VIEWER,
-                        Subject.of(criteria),
-                        operator -> new EffectQuery(operator).ofCatchUp(criteria, types, consumer, missed));
+        return view(
+                Subject.of(criteria),
+                operator -> new EffectQuery(operator).ofCatchUp(criteria, types, consumer, missed));
     }
 
     @Override
     public List<QuarantineCause> quarantineCauses() {
-        return access().read(VIEWER, "group the quarantined events", Summaries::quarantineCauses);
+        return read(VIEWER, "group the quarantined events", Summaries::quarantineCauses);
     }
 
     @Override
     public Page<ListedEvent> events(EventCriteria criteria, int limit, Optional<String> from) {
-        return access().run(
-                        VIEWER,
-                        Subject.of(criteria),
-                        operator -> EventQuery.of(criteria).page(operator, new Paging(limit, MAX_PAGE), from));
+        return view(
+                Subject.of(criteria),
+                operator -> EventQuery.of(criteria).page(operator, new Paging(limit, MAX_PAGE), from));
     }
 
     @Override
     public Timeline timeline(AggregateKey aggregate, int limit, Optional<String> from) {
-        return access().run(VIEWER, Subject.of(aggregate), operator -> {
+        return view(Subject.of(aggregate), operator -> {
             TimelineQuery query =
                     new TimelineQuery(operator.stored(aggregate), new Paging(limit, MAX_PAGE), from.map(Cursor::new));
             return operator.run("read a timeline", query::read);
@@ -231,7 +208,7 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
 
     @Override
     public AggregateView aggregate(AggregateRef aggregate, int limit, Optional<String> from) {
-        return access().run(VIEWER, Subject.of(aggregate.tenant(), Optional.of(aggregate.id())), operator -> {
+        return view(Subject.of(aggregate.tenant(), Optional.of(aggregate.id())), operator -> {
             AggregateView view = AggregateQuery.view(operator, aggregate, limit, from);
             Optional<String> note = access() instanceof StoreAccess all
                     ? view.aggregate().tenant().flatMap(all::retirement)
@@ -243,33 +220,27 @@ public class GuardedInspection implements OutboxInspection, PrivilegeReport, Eff
     @Override
     public SearchResult search(String text, Optional<String> tenant) {
         Subject subject = Subject.of(tenant.map(TenantRows::validName), Optional.of(text.strip()));
-        return access().run(VIEWER, subject, operator -> IdSearch.run(operator, text, tenant));
+        return view(subject, operator -> IdSearch.run(operator, text, tenant));
     }
 
     @Override
     public List<ConsumerInfo> consumers() {
-        return access().read(VIEWER, "list the consumers", Summaries::consumers);
+        return read(VIEWER, "list the consumers", Summaries::consumers);
     }
 
     @Override
     public Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from) {
-        return access().run(
-                        VIEWER,
-                        Subject.NONE,
-                        operator -> EventSearch.audit(operator, event, new Paging(limit, MAX_PAGE), from));
+        return view(Subject.NONE, operator -> EventSearch.audit(operator, event, new Paging(limit, MAX_PAGE), from));
     }
 
     @Override
     public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) {
-        return access().read(
-                        VIEWER,
-                        "read the audit log",
-                        session -> new AuditLog(session).reprocessings(id, consumer, since));
+        return read(VIEWER, "read the audit log", session -> new AuditLog(session).reprocessings(id, consumer, since));
     }
 
     @Override
     public Optional<EventContent> reveal(UUID id, String reason) {
-        return access().read(OPERATOR, "read event " + id, session -> {
+        return read(OPERATOR, "read event " + id, session -> {
             Intent intent = Intent.because(reason);
             Optional<LocatedEvent> row = session.events().anywhere(id);
             if (row.isEmpty()) {

@@ -4,13 +4,11 @@ import static org.eeoutbox.jpa.operations.Access.Role.OPERATOR;
 import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.operations.Access.Subject;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
@@ -57,28 +55,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @ApplicationScoped
-public class GuardedOperations implements OutboxOperations {
-
-    @Inject
-    private Stores stores;
-
-    @Inject
-    private OperatorContext context;
-
-    /** Present in the instances for a chosen store and for a tool, which are no beans and get no injection. */
-    private final Optional<Access> given;
+public class GuardedOperations extends Guarded implements OutboxOperations {
 
     /** For CDI. */
     protected GuardedOperations() {
-        given = Optional.empty();
+        super(Optional.empty());
     }
 
     GuardedOperations(Access access) {
-        given = Optional.of(access);
-    }
-
-    private Access access() {
-        return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+        super(Optional.of(access));
     }
 
     @Override
@@ -106,32 +91,25 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public Optional<EventDetails> show(UUID id) {
-        return access().read(
-                        VIEWER, "show event " + id, session -> session.events().details(id));
+        return read(VIEWER, "show event " + id, session -> session.events().details(id));
     }
 
     @Override
     public Optional<String> stackTrace(UUID id) {
-        return access().read(
-                        VIEWER,
-                        "read the stack trace of event " + id,
-                        session -> new DiagnosisColumns(session.sql()).stackTrace(id));
+        return read(
+                VIEWER,
+                "read the stack trace of event " + id,
+                session -> new DiagnosisColumns(session.sql()).stackTrace(id));
     }
 
     @Override
     public List<ParkedEvent> parked(String id) {
-        return access().read(
-                        VIEWER,
-                        "find parked events",
-                        session -> session.copies().find(id));
+        return read(VIEWER, "find parked events", session -> session.copies().find(id));
     }
 
     @Override
     public Optional<EventContent> content(UUID id) {
-        return access().read(
-                        OPERATOR,
-                        "read event " + id,
-                        session -> session.events().content(id));
+        return read(OPERATOR, "read event " + id, session -> session.events().content(id));
     }
 
     @Override
@@ -148,14 +126,14 @@ public class GuardedOperations implements OutboxOperations {
     public BulkOutcome republish(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         Bulk.Action republish =
                 (session, row, consumers) -> consumers.explainChange(EventActions.republish(session, row));
-        return access().change(
-                        Subject.of(criteria),
-                        operator -> new Bulk(operator, intent, "republish", republish).run(criteria, progress));
+        return change(
+                Subject.of(criteria),
+                operator -> new Bulk(operator, intent, "republish", republish).run(criteria, progress));
     }
 
     @Override
     public Outcome discard(UUID id, Intent intent) {
-        return access().change(Subject.NONE, operator -> {
+        return change(Subject.NONE, operator -> {
             Session.Work<Decision> work =
                     namingLoss(operator, id, "deleted", session -> EventActions.discard(session, id));
             return Audit.decide(operator, "discard", "event " + id, intent, work);
@@ -166,33 +144,31 @@ public class GuardedOperations implements OutboxOperations {
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
         Bulk.Action discard = (session, row, consumers) ->
                 consumers.explainLoss(EventActions.discard(session, row), "deleted", List.of());
-        return access().change(
-                        Subject.of(criteria),
-                        operator -> new Bulk(operator, intent, "discard", discard).run(criteria, progress));
+        return change(
+                Subject.of(criteria),
+                operator -> new Bulk(operator, intent, "discard", discard).run(criteria, progress));
     }
 
     @Override
     public DiscardReport discardUnpublished(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(
-                        Subject.of(criteria),
-                        operator -> new UnpublishedDiscard(operator, intent, progress).run(criteria));
+        return change(
+                Subject.of(criteria), operator -> new UnpublishedDiscard(operator, intent, progress).run(criteria));
     }
 
     @Override
     public Outcome retry(EventCriteria criteria, Intent intent) {
-        return access().change(Subject.of(criteria), operator -> new BulkRetry(operator, intent).run(criteria));
+        return change(Subject.of(criteria), operator -> new BulkRetry(operator, intent).run(criteria));
     }
 
     @Override
     public RetryReport retryFailed(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(
-                        Subject.of(criteria),
-                        operator -> new FailedEventsRetry(operator, intent, progress).run(criteria));
+        return change(
+                Subject.of(criteria), operator -> new FailedEventsRetry(operator, intent, progress).run(criteria));
     }
 
     @Override
     public Outcome release(AggregateKey aggregate, Intent intent) {
-        return access().change(Subject.of(aggregate), operator -> {
+        return change(Subject.of(aggregate), operator -> {
             AggregateKey key = operator.stored(aggregate);
             Session.Work<Decision> work = namingConsumers(session -> AggregateActions.release(session, key));
             return Audit.decide(operator, "release", key.toString(), intent, work);
@@ -201,7 +177,7 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public Outcome skip(AggregateKey aggregate, UUID event, Intent intent) {
-        return access().change(Subject.of(aggregate), operator -> {
+        return change(Subject.of(aggregate), operator -> {
             AggregateKey key = operator.stored(aggregate);
             Session.Work<Decision> work =
                     namingLoss(operator, event, "skipped", session -> AggregateActions.skip(session, key, event));
@@ -211,15 +187,14 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
-        return access().change(
-                        Subject.of(aggregate),
-                        operator ->
-                                new Eraser(operator, intent).aggregate(operator.stored(aggregate), includeUnpublished));
+        return change(
+                Subject.of(aggregate),
+                operator -> new Eraser(operator, intent).aggregate(operator.stored(aggregate), includeUnpublished));
     }
 
     @Override
     public Erasure erase(UUID id, Intent intent) {
-        return access().change(Subject.NONE, operator -> new EventEraser(operator, intent).run(id));
+        return change(Subject.NONE, operator -> new EventEraser(operator, intent).run(id));
     }
 
     @Override
@@ -232,7 +207,7 @@ public class GuardedOperations implements OutboxOperations {
 
     @Override
     public BulkOutcome replay(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(Subject.of(criteria), operator -> new Replay(operator, intent).run(criteria, progress));
+        return change(Subject.of(criteria), operator -> new Replay(operator, intent).run(criteria, progress));
     }
 
     @Override
@@ -243,44 +218,41 @@ public class GuardedOperations implements OutboxOperations {
     @Override
     public CatchUpReport catchUp(
             EventCriteria criteria, Set<String> types, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
-        return access().change(
-                        Subject.of(criteria),
-                        operator -> new CatchUp(operator, intent, criteria, consumer).run(types, progress));
+        return change(
+                Subject.of(criteria),
+                operator -> new CatchUp(operator, intent, criteria, consumer).run(types, progress));
     }
 
     @Override
     public Outcome reprocess(UUID id, String consumer, Intent intent) {
-        return access().change(Subject.NONE, operator -> Reprocess.run(operator, id, consumer, intent));
+        return change(Subject.NONE, operator -> Reprocess.run(operator, id, consumer, intent));
     }
 
     @Override
     public Outcome pause(String channel, Intent intent) {
-        return access().change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, true, intent));
+        return change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, true, intent));
     }
 
     @Override
     public Outcome resume(String channel, Intent intent) {
-        return access().change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, false, intent));
+        return change(Subject.NONE, operator -> StoreActions.setPaused(operator, channel, false, intent));
     }
 
     @Override
     public Outcome pauseConsumer(String channel, String consumer, Intent intent) {
-        return access().change(
-                        Subject.NONE,
-                        operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, true));
+        return change(
+                Subject.NONE, operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, true));
     }
 
     @Override
     public Outcome resumeConsumer(String channel, String consumer, Intent intent) {
-        return access().change(
-                        Subject.NONE,
-                        operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, false));
+        return change(
+                Subject.NONE, operator -> new ConsumerActions(channel, consumer, intent).setPaused(operator, false));
     }
 
     @Override
     public Outcome forgetConsumer(String channel, String consumer, Intent intent) {
-        return access().change(
-                        Subject.NONE, operator -> new ConsumerActions(channel, consumer, intent).forget(operator));
+        return change(Subject.NONE, operator -> new ConsumerActions(channel, consumer, intent).forget(operator));
     }
 
     @Override
@@ -289,9 +261,8 @@ public class GuardedOperations implements OutboxOperations {
     }
 
     private Outcome changeEvent(String action, UUID id, Intent intent, Session.Work<Decision> work) {
-        return access().change(
-                        Subject.NONE,
-                        operator -> Audit.decide(operator, action, "event " + id, intent, namingConsumers(work)));
+        return change(
+                Subject.NONE, operator -> Audit.decide(operator, action, "event " + id, intent, namingConsumers(work)));
     }
 
     private static Session.Work<Decision> namingConsumers(Session.Work<Decision> work) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ final class DeclaredTypes {
 
     /** A message with the cause and the fix. */
     Optional<String> problem(Declared declared, Class<?> actual) {
-        Class<?> raw = raw(declared.type());
+        Class<?> raw = Types.raw(declared.type());
         return raw == actual || raw == Object.class || !raw.isAssignableFrom(actual)
                 ? Optional.empty()
                 : problems.computeIfAbsent(
@@ -97,7 +98,7 @@ final class DeclaredTypes {
     }
 
     private static Type innermost(Type type) {
-        if (type instanceof ParameterizedType generic && isContainer(raw(generic))) {
+        if (type instanceof ParameterizedType generic && isContainer(Types.raw(generic))) {
             Type[] arguments = generic.getActualTypeArguments();
             return innermost(arguments[arguments.length - 1]);
         } else if (type instanceof WildcardType wildcard) {
@@ -116,15 +117,10 @@ final class DeclaredTypes {
 
     private static Type substitute(Type type, Type owner) {
         if (owner instanceof ParameterizedType generic) {
-            int index = List.<Type>of(raw(generic).getTypeParameters()).indexOf(type);
+            int index = List.<Type>of(Types.raw(generic).getTypeParameters()).indexOf(type);
             return index < 0 ? type : innermost(generic.getActualTypeArguments()[index]);
         }
         return type;
-    }
-
-    private static Class<?> raw(Type type) {
-        Type erased = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-        return erased instanceof Class<?> plain ? plain : Object.class;
     }
 
     /** Returns the class of a value, or of the elements of an array, a collection or an optional. Object stands for an unknown one. */

@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.JsonbConfig;
 import java.util.Optional;
+import org.eeoutbox.internal.reflect.Types;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes Jackson's {@code JsonNode}, of which JSON-B alone writes only flags such as {@code "array":false}. Works without Jackson. */
@@ -14,14 +15,11 @@ final class JacksonTrees {
     private JacksonTrees() {}
 
     private static @Nullable Class<?> findNode() {
-        try {
-            ClassLoader loader = JacksonTrees.class.getClassLoader();
-            // A server may show only one of the two jars that the adapter needs.
-            Class.forName("com.fasterxml.jackson.core.JsonProcessingException", false, loader);
-            return Class.forName(JACKSON_2, false, loader);
-        } catch (ClassNotFoundException | LinkageError absent) {
-            return null;
-        }
+        ClassLoader loader = JacksonTrees.class.getClassLoader();
+        // A server may show only one of the two jars that the adapter needs.
+        return Types.find("com.fasterxml.jackson.core.JsonProcessingException", loader)
+                .flatMap(core -> Types.find(JACKSON_2, loader))
+                .orElse(null);
     }
 
     static boolean isPresent() {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.JsonProviders;
+import org.eeoutbox.internal.reflect.Types;
 import org.jspecify.annotations.Nullable;
 
 /** Visits a payload's values together with the types that JSON-B reads them as. What the application converts is left out. */
@@ -158,11 +159,6 @@ abstract class PayloadWalk {
 
     /** Object for a type variable that nothing binds. */
     private static Class<?> raw(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return raw(generic.getRawType());
-        } else if (type instanceof GenericArrayType) {
-            return Object[].class;
-        }
-        return type instanceof Class<?> plain ? plain : Object.class;
+        return type instanceof GenericArrayType ? Object[].class : Types.raw(type);
     }
 }

@@ -2,11 +2,11 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.stream.JsonGenerator;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,12 +51,7 @@ final class StaleKeyFilter implements InvocationHandler {
         if (stale && name.equals("writeNull")) {
             return ((JsonGenerator) proxy).writeNull();
         }
-        Object result;
-        try {
-            result = method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        }
+        Object result = Reflection.forward(method, target, arguments);
         if (!name.startsWith("write")) {
             return result;
         }

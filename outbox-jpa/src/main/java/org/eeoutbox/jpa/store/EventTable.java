@@ -98,19 +98,7 @@ public final class EventTable {
 
         /** The same event after a move; without a reason, to outbox_event. */
         public Row withReason(String other) {
-            return new Row(
-                    event,
-                    aggregate,
-                    attempts,
-                    errorKind,
-                    fault,
-                    other,
-                    availableAt,
-                    block,
-                    ahead,
-                    after,
-                    diagnosis,
-                    queues);
+            return placed(other, ahead, after);
         }
 
         /** The same event with what stands before it. After a skip it names the predecessor of the skipped one. */
@@ -127,38 +115,18 @@ public final class EventTable {
                             event.occurredAt(),
                             event.shard(),
                             event.position());
-            return new Row(
-                    named,
-                    aggregate,
-                    attempts,
-                    errorKind,
-                    fault,
-                    reason,
-                    availableAt,
-                    first,
-                    ahead,
-                    after,
-                    diagnosis,
-                    queues);
+            return described(named, first, diagnosis, queues);
         }
 
         public Row asAhead() {
-            return new Row(
-                    event,
-                    aggregate,
-                    attempts,
-                    errorKind,
-                    fault,
-                    reason,
-                    availableAt,
-                    block,
-                    true,
-                    after,
-                    diagnosis,
-                    queues);
+            return placed(reason, true, after);
         }
 
         public Row following(UUID predecessor) {
+            return placed(reason, ahead, predecessor);
+        }
+
+        private Row placed(String reason, boolean ahead, UUID after) {
             return new Row(
                     event,
                     aggregate,
@@ -169,7 +137,7 @@ public final class EventTable {
                     availableAt,
                     block,
                     ahead,
-                    predecessor,
+                    after,
                     diagnosis,
                     queues);
         }
@@ -185,22 +153,14 @@ public final class EventTable {
         }
 
         public Row with(Diagnosis other) {
-            return new Row(
-                    event,
-                    aggregate,
-                    attempts,
-                    errorKind,
-                    fault,
-                    reason,
-                    availableAt,
-                    block,
-                    ahead,
-                    after,
-                    other,
-                    queues);
+            return described(event, block, other, queues);
         }
 
         public Row with(ClaimedQueues read) {
+            return described(event, block, diagnosis, read);
+        }
+
+        private Row described(OutboxEvent event, Block block, Diagnosis diagnosis, ClaimedQueues queues) {
             return new Row(
                     event,
                     aggregate,
@@ -213,7 +173,7 @@ public final class EventTable {
                     ahead,
                     after,
                     diagnosis,
-                    read);
+                    queues);
         }
 
         @Override

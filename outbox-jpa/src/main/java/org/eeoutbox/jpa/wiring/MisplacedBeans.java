@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.host.HostLoaders;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.HeaderProvider;
@@ -56,13 +57,13 @@ final class MisplacedBeans {
                                 + " would not recognise its events and consumers. In that WAR, give the EJB jar and outbox-api the"
                                 + " scope 'provided', and exclude outbox-api from other dependencies.");
             }
-            return isVisible(Outboxed.class, module) ? WarConfiguration.problem(module, host) : Optional.empty();
+            return Types.isVisible(Outboxed.class, module) ? WarConfiguration.problem(module, host) : Optional.empty();
         });
     }
 
     private static Optional<String> hiddenPlugIn(Bean<?> bean, ClassLoader host) {
         return PLUG_INS.stream()
-                .filter(type -> bean.getTypes().contains(type) && !isVisible(bean.getBeanClass(), host))
+                .filter(type -> bean.getTypes().contains(type) && !Types.isVisible(bean.getBeanClass(), host))
                 .map(type -> "The " + type.getSimpleName() + " of "
                         + bean.getBeanClass().getName() + " would be ignored, because the EJB jar that hosts the"
                         + " outbox cannot see it. Move it into that jar.")
@@ -74,7 +75,7 @@ final class MisplacedBeans {
         ClassLoader loader = type.getClassLoader();
         if (loader == null
                 || !WILDFLY_EJB_JAR.matcher(String.valueOf(loader.getName())).matches()
-                || isVisible(MisplacedBeans.class, loader)) {
+                || Types.isVisible(MisplacedBeans.class, loader)) {
             return Optional.empty();
         }
         return Arrays.stream(type.getMethods())
@@ -91,13 +92,5 @@ final class MisplacedBeans {
                 && (method.isAnnotationPresent(Idempotent.class)
                         || Arrays.stream(method.getParameterTypes())
                                 .anyMatch(type -> type.isAnnotationPresent(Outboxed.class)));
-    }
-
-    private static boolean isVisible(Class<?> type, ClassLoader loader) {
-        try {
-            return Class.forName(type.getName(), false, loader) == type;
-        } catch (ClassNotFoundException | LinkageError e) {
-            return false;
-        }
     }
 }

@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "catch-up",
         description =
-                "Deliver published events to one @Idempotent consumer that has missed them, and to no other. Needs --yes.",
-        usageHelpAutoWidth = true)
+                "Deliver published events to one @Idempotent consumer that has missed them, and to no other. Needs --yes.")
 @NullMarked
 final class CatchUpCommand extends ChangeCommand {
 

@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
         description = {
             "Delete an event, so that its aggregate continues. Needs --yes.",
             "An ID selects a quarantined, retrying or stuck event. Filters select quarantined events, or any with --include-unpublished."
-        },
-        usageHelpAutoWidth = true)
+        })
 final class DiscardCommand extends QuarantineCommand {
 
     @Option(

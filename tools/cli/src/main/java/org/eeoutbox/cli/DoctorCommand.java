@@ -23,10 +23,7 @@ import picocli.CommandLine.Option;
 
 /** Prints what {@link Doctor} finds. */
 @NullMarked
-@Command(
-        name = "doctor",
-        description = "Check the database and suggest fixes. Exits with 1 on a warning or error.",
-        usageHelpAutoWidth = true)
+@Command(name = "doctor", description = "Check the database and suggest fixes. Exits with 1 on a warning or error.")
 final class DoctorCommand extends BaseCommand {
 
     @Mixin

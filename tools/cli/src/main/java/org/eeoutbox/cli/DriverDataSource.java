@@ -1,17 +1,16 @@
 package org.eeoutbox.cli;
 
-import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Properties;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.ForwardingSource;
 
 /** New connections from a driver, without a pool. */
-final class DriverDataSource implements DataSource {
+final class DriverDataSource implements ForwardingSource {
 
     private static final int LOGIN_SECONDS = 15;
 
@@ -53,33 +52,8 @@ final class DriverDataSource implements DataSource {
     }
 
     @Override
-    public PrintWriter getLogWriter() {
-        return null;
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter out) throws SQLException {
-        throw new SQLFeatureNotSupportedException("No log.");
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        throw new SQLFeatureNotSupportedException("This setting cannot be changed.");
-    }
-
-    @Override
-    public int getLoginTimeout() {
-        return LOGIN_SECONDS;
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return driver.getParentLogger();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("This data source is not a wrapper.");
+    public DataSource target() throws SQLException {
+        throw new SQLFeatureNotSupportedException("This data source has no settings, and is not a wrapper.");
     }
 
     @Override

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "erase",
         description =
                 "Erase an aggregate from all tables, or one event from the history, with the copies parked for consumers."
-                        + " Needs --yes and the database role outbox_eraser.",
-        usageHelpAutoWidth = true)
+                        + " Needs --yes and the database role outbox_eraser.")
 final class EraseCommand extends ChangeCommand {
 
     @Parameters(

@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
         name = "erase-tenant",
         description =
                 "Erase a tenant's events, scheduled and unpublished ones included, with their history and sequences."
-                        + " Needs --yes and the database role outbox_eraser.",
-        usageHelpAutoWidth = true)
+                        + " Needs --yes and the database role outbox_eraser.")
 final class EraseTenantCommand extends ChangeCommand {
 
     @Parameters(

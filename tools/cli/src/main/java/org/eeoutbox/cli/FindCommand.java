@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists events. */
-@Command(name = "find", description = "List events that match all given filters.", usageHelpAutoWidth = true)
+@Command(name = "find", description = "List events that match all given filters.")
 final class FindCommand extends DatabaseCommand {
 
     private static final int MAX_HINTS = 5;

@@ -13,10 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /** Clears the status of a consumer that was removed on purpose. */
 @NullMarked
-@Command(
-        name = "forget",
-        description = "Stop expecting a consumer that was removed on purpose.",
-        usageHelpAutoWidth = true)
+@Command(name = "forget", description = "Stop expecting a consumer that was removed on purpose.")
 final class ForgetCommand extends ChangeCommand {
 
     @Parameters(paramLabel = "CHANNEL", description = "Channel name.")

@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Answers "What happened to order 42?". */
 @Command(
         name = "inspect",
-        description = "Show what happened to an aggregate or an event: on all channels, and at each consumer.",
-        usageHelpAutoWidth = true)
+        description = "Show what happened to an aggregate or an event: on all channels, and at each consumer.")
 @NullMarked
 final class InspectCommand extends DatabaseCommand {
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.CatchUpReport;
@@ -185,7 +186,7 @@ final class JsonReport implements Report {
     }
 
     private static JsonObjectBuilder content(EventContent content) {
-        Optional<String> text = content.payload().flatMap(Names::text);
+        Optional<String> text = content.payload().flatMap(Utf8Text::of);
         JsonValue payload = text.isPresent()
                 ? Json.createValue(text.get())
                 : content.payload()

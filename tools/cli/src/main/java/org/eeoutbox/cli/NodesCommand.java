@@ -19,10 +19,7 @@ import picocli.CommandLine.Mixin;
 
 /** Lists the nodes by their reports. */
 @NullMarked
-@Command(
-        name = "nodes",
-        description = "List the nodes, with what each publishes and consumes.",
-        usageHelpAutoWidth = true)
+@Command(name = "nodes", description = "List the nodes, with what each publishes and consumes.")
 final class NodesCommand extends BaseCommand {
 
     private static final int LONGEST_CELL = 600;

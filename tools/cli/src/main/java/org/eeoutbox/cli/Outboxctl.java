@@ -26,7 +26,6 @@ import picocli.CommandLine.TypeConversionException;
         name = "outboxctl",
         description = "Inspect and repair the events of an outbox, and manage its tables.",
         synopsisSubcommandLabel = "COMMAND",
-        usageHelpAutoWidth = true,
         versionProvider = Version.class,
         subcommands = {
             StatusCommand.class,
@@ -127,6 +126,7 @@ public final class Outboxctl {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setSubcommandsCaseInsensitive(true);
         line.setOptionsCaseInsensitive(true);
+        line.setUsageHelpAutoWidth(true);
         RepeatedOptions.allowEqual(line);
         CommandList.install(line);
         Instant now = Instant.now();

@@ -8,8 +8,7 @@ import picocli.CommandLine.Command;
 /** Stops a channel. */
 @Command(
         name = "pause",
-        description = "Stop publishing a channel, or stop calling one consumer. New events are still stored.",
-        usageHelpAutoWidth = true)
+        description = "Stop publishing a channel, or stop calling one consumer. New events are still stored.")
 final class PauseCommand extends ChannelCommand {
 
     @Override

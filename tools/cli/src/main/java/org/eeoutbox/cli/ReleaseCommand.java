@@ -7,10 +7,7 @@ import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
 
 /** Tries what an aggregate stands at. */
-@Command(
-        name = "release",
-        description = "Retry the event that blocks an aggregate. For many, use 'retry'.",
-        usageHelpAutoWidth = true)
+@Command(name = "release", description = "Retry the event that blocks an aggregate. For many, use 'retry'.")
 final class ReleaseCommand extends AggregateCommand {
 
     @Override

@@ -23,8 +23,7 @@ import picocli.CommandLine.Parameters;
             "Replace an event's payload or headers. Needs --yes.",
             "The old content is lost: save it with 'show --payload-file'. Afterwards, retry a failed"
                     + " event; a pending one is published at once."
-        },
-        usageHelpAutoWidth = true)
+        })
 final class RepairCommand extends ChangeCommand {
 
     private static final int MAX_MIB = 256;

@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "replay",
         description = "Publish events from the history again, with the same IDs. Needs --from, --until and --yes."
-                + " Events that were parked for a consumer need --consumer.",
-        usageHelpAutoWidth = true)
+                + " Events that were parked for a consumer need --consumer.")
 final class ReplayCommand extends ChangeCommand {
 
     @Mixin

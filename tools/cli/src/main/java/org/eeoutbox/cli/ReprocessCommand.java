@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reprocess",
         description = "Make one consumer process a published event once more."
-                + " Its effect will happen again, so it needs --yes.",
-        usageHelpAutoWidth = true)
+                + " Its effect will happen again, so it needs --yes.")
 @NullMarked
 final class ReprocessCommand extends ChangeCommand {
 

@@ -14,8 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "republish",
         description =
-                "Retry many quarantined events, and reset their attempts. For one, use 'retry'. Filters and --all need --yes.",
-        usageHelpAutoWidth = true)
+                "Retry many quarantined events, and reset their attempts. For one, use 'retry'. Filters and --all need --yes.")
 final class RepublishCommand extends QuarantineCommand {
 
     @Override

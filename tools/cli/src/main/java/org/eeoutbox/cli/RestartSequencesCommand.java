@@ -10,8 +10,7 @@ import picocli.CommandLine.Command;
 @NullMarked
 @Command(
         name = "restart-sequences",
-        description = "Continue all sequences above those lost in a restore or failover. Needs --yes.",
-        usageHelpAutoWidth = true)
+        description = "Continue all sequences above those lost in a restore or failover. Needs --yes.")
 final class RestartSequencesCommand extends ChangeCommand {
 
     @Override

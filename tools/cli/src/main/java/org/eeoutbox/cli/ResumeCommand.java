@@ -6,7 +6,7 @@ import org.eeoutbox.operations.Outcome;
 import picocli.CommandLine.Command;
 
 /** Lets a channel go on. */
-@Command(name = "resume", description = "Resume a paused channel or consumer.", usageHelpAutoWidth = true)
+@Command(name = "resume", description = "Resume a paused channel or consumer.")
 final class ResumeCommand extends ChannelCommand {
 
     @Override

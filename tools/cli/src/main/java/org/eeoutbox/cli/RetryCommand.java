@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Retry failed events now, whether they are retrying or quarantined.",
             "Name them by their IDs, or select them with --failed, and they get all their attempts again. Without --failed, filters and --all only end the back-off of retrying events."
-        },
-        usageHelpAutoWidth = true)
+        })
 final class RetryCommand extends ChangeCommand {
 
     @Parameters(

@@ -11,10 +11,7 @@ import picocli.CommandLine.Option;
 
 /** Lists scheduled events. */
 @NullMarked
-@Command(
-        name = "scheduled",
-        description = "List events that are stored for a later time, the next one first.",
-        usageHelpAutoWidth = true)
+@Command(name = "scheduled", description = "List events that are stored for a later time, the next one first.")
 final class ScheduledCommand extends DatabaseCommand {
 
     @Mixin

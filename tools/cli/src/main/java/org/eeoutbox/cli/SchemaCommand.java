@@ -9,6 +9,5 @@ import picocli.CommandLine.Command;
         name = "schema",
         description = "Print, migrate or check the outbox tables.",
         synopsisSubcommandLabel = "COMMAND",
-        usageHelpAutoWidth = true,
         subcommands = {SchemaPrintCommand.class, SchemaMigrateCommand.class, SchemaStatusCommand.class})
 final class SchemaCommand {}

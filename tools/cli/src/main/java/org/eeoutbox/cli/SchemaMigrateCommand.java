@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "migrate",
         description =
-                "Create or upgrade the tables, and create --schema if needed. Run it as the schema's owner. Safe to repeat.",
-        usageHelpAutoWidth = true)
+                "Create or upgrade the tables, and create --schema if needed. Run it as the schema's owner. Safe to repeat.")
 final class SchemaMigrateCommand extends BaseCommand {
 
     @Mixin

@@ -14,10 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Prints DDL without connecting. */
 @NullMarked
-@Command(
-        name = "print",
-        description = "Print the SQL that creates or upgrades the tables. Does not connect.",
-        usageHelpAutoWidth = true)
+@Command(name = "print", description = "Print the SQL that creates or upgrades the tables. Does not connect.")
 final class SchemaPrintCommand extends BaseCommand {
 
     @Option(names = "--database", paramLabel = "PRODUCT", description = "postgresql, mariadb, mysql or h2.")

@@ -11,10 +11,7 @@ import picocli.CommandLine.Mixin;
 
 /** Checks the tables without changing them. */
 @NullMarked
-@Command(
-        name = "status",
-        description = "Check the tables. Exits with 1 if they are missing, incomplete or outdated.",
-        usageHelpAutoWidth = true)
+@Command(name = "status", description = "Check the tables. Exits with 1 if they are missing, incomplete or outdated.")
 final class SchemaStatusCommand extends BaseCommand {
 
     @Mixin

@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Tells all about one event. */
-@Command(
-        name = "show",
-        description = "Show an event, its last error, its consumers and what blocks its aggregate.",
-        usageHelpAutoWidth = true)
+@Command(name = "show", description = "Show an event, its last error, its consumers and what blocks its aggregate.")
 final class ShowCommand extends DatabaseCommand {
 
     @Parameters(paramLabel = "ID", arity = "0..1", description = "Event ID.")

@@ -11,8 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "skip",
         description = "Quarantine the event that blocks an aggregate and publish its successors."
-                + " Breaks their order, so it needs --yes.",
-        usageHelpAutoWidth = true)
+                + " Breaks their order, so it needs --yes.")
 final class SkipCommand extends AggregateCommand {
 
     @Parameters(index = "3", paramLabel = "EVENT", description = "ID of the blocking event.")

@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 
 /** Prints the overview. */
 @NullMarked
-@Command(name = "status", description = "Show each channel's state and backlog.", usageHelpAutoWidth = true)
+@Command(name = "status", description = "Show each channel's state and backlog.")
 final class StatusCommand extends BaseCommand {
 
     /** The reason is the last column, so it shifts no other. A pause's reason can have any length. */

@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.internal.operations.Finder;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.eeoutbox.operations.AffectedConsumers;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.CatchUpReport;
@@ -119,7 +120,7 @@ final class TableReport implements Report {
         line("media type", content.contentType());
         line("headers", content.headers().orElse("none"));
         content.payload()
-                .ifPresent(bytes -> out.println(Names.text(bytes)
+                .ifPresent(bytes -> out.println(Utf8Text.of(bytes)
                         .map(Texts::lines)
                         .orElseGet(() -> "base64: " + Base64.getEncoder().encodeToString(bytes))));
     }

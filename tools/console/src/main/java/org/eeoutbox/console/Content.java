@@ -4,6 +4,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eeoutbox.internal.payload.BinaryPayloads;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.spi.AesGcmProtector;
 
@@ -24,7 +25,7 @@ record Content(String contentType, String encoding, String payload, String heade
         Optional<byte[]> bytes = stored.payload();
         Optional<String> text = bytes.filter(
                         payload -> isTextual(type, parked) && !BinaryPayloads.isBinary(type, payload))
-                .flatMap(RequestReader::utf8)
+                .flatMap(Utf8Text::of)
                 .filter(CONTROL.asPredicate().negate());
         return new Content(
                 type,

@@ -6,14 +6,12 @@ import jakarta.json.JsonValue;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.eeoutbox.operations.OutboxInspection;
 
 /** Reads parameters in UTF-8 and within limits, whatever the container's defaults are. */
@@ -64,26 +62,17 @@ final class RequestReader {
         String encoding = request.getCharacterEncoding();
         boolean latin1 = (encoding == null || encoding.equalsIgnoreCase("ISO-8859-1"))
                 && value.chars().allMatch(c -> c < 256);
-        return latin1 ? utf8(value.getBytes(StandardCharsets.ISO_8859_1)).orElse(value) : value;
+        return latin1 ? Utf8Text.of(value.getBytes(StandardCharsets.ISO_8859_1)).orElse(value) : value;
     }
 
     private static String body(HttpServletRequest request) throws IOException {
         if (request.getContentLengthLong() <= MAX_BODY) {
             byte[] body = request.getInputStream().readNBytes(MAX_BODY + 1);
             if (body.length <= MAX_BODY) {
-                return utf8(body).orElseThrow(() -> HttpError.badRequest("The request body must be UTF-8."));
+                return Utf8Text.of(body).orElseThrow(() -> HttpError.badRequest("The request body must be UTF-8."));
             }
         }
         throw new HttpError(413, "The request is larger than 8 MiB. Repair large payloads with outboxctl.");
-    }
-
-    /** Empty if the bytes are not valid UTF-8. */
-    static Optional<String> utf8(byte[] bytes) {
-        try {
-            return Optional.of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
     }
 
     private static Map<String, String> decode(String encoded) {

@@ -1,14 +1,11 @@
 package org.eeoutbox.internal.support;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
 import java.util.Map;
 import java.util.TreeMap;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +38,6 @@ public final class HeaderValues {
     }
 
     private static String decode(byte[] bytes) {
-        try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException binary) {
-            return Base64.getEncoder().encodeToString(bytes);
-        }
+        return Utf8Text.of(bytes).orElseGet(() -> Base64.getEncoder().encodeToString(bytes));
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.IncomingChannels;
 import org.eeoutbox.internal.connector.StatusReporter;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
 import org.jspecify.annotations.Nullable;
 
@@ -131,11 +132,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         stop();
         Thread running = thread;
         if (running != null) {
-            try {
-                TimeUnit.NANOSECONDS.timedJoin(running, timeout.toNanos());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Threads.join(running, timeout.toNanos());
             running.interrupt();
         }
     }

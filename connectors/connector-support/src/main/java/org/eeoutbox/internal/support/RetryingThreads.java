@@ -4,6 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.eeoutbox.internal.connector.StatusReporter;
+import org.eeoutbox.internal.host.Threads;
 
 /**
  * Runs a receive loop's work on another thread if the server ends the first without running it, as GlassFish does until it has marked
@@ -29,9 +30,8 @@ final class RetryingThreads implements ThreadFactory {
             work.run();
         };
         Thread first = threads.newThread(watched);
-        Thread watcher = new Thread(() -> retryUntilBegun(first, watched, begun), "outbox-thread-start");
-        watcher.setDaemon(true);
-        watcher.start();
+        Threads.daemon("outbox-thread-start", () -> retryUntilBegun(first, watched, begun))
+                .start();
         return first;
     }
 

@@ -14,6 +14,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
@@ -138,11 +139,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
      * @param deadline when to stop waiting, by {@link System#nanoTime}
      */
     public void awaitCommit(long deadline) {
-        try {
-            drain.await(deadline);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Threads.await(() -> drain.await(deadline));
     }
 
     /**
@@ -165,12 +162,8 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
 
     /** After {@link #stop}, waits for the acks of the started events, at most until a {@link System#nanoTime()}. */
     public void awaitDrained(long deadline) {
-        try {
-            drain.await(deadline);
-            window.awaitDrained(deadline);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        awaitCommit(deadline);
+        Threads.await(() -> window.awaitDrained(deadline));
     }
 
     @Override

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
 /**
@@ -139,13 +139,7 @@ public final class CallThreads {
 
     /** Waits for threads to end, at most until a {@link System#nanoTime()}. Call it without the lock. */
     static void join(List<Thread> threads, long deadline) {
-        try {
-            for (Thread thread : threads) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        threads.forEach(thread -> Threads.join(thread, deadline - System.nanoTime()));
     }
 
     /** Creates a thread that runs no jobs and counts towards no limit. */

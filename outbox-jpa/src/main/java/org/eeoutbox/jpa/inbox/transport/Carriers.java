@@ -14,6 +14,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.reflect.Types;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of one delivery that may identify its event: a method's arguments, or the parts of a message. */
@@ -114,22 +115,16 @@ public final class Carriers {
         if (structured.isEmpty()) {
             return payload;
         }
-        Class<?> type = raw(declared);
+        Class<?> type = Types.raw(declared);
         // A consumer of SmallRye's CloudEventMetadata gets the payload as the connector parsed it, if the type matches.
         boolean fits = type.isInstance(payload) || (type != String.class && type != byte[].class);
         if (payload != null && is(payload.getClass(), KafkaReader.RECORD)) {
-            Class<?> valueType = raw(payloadType(declared));
+            Class<?> valueType = Types.raw(payloadType(declared));
             return hasParsedMetadata() && valueType.isInstance(tryCall(payload, "value"))
                     ? payload
                     : EventAttributes.KAFKA.toBinary(payload, structured.get(), valueType);
         }
         return structured.get().isEnvelope(payload) || !fits ? structured.get().data(type) : payload;
-    }
-
-    /** Returns the raw class of a type, or {@code Object} for a wildcard or a type variable. */
-    private static Class<?> raw(Type type) {
-        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-        return raw instanceof Class<?> plain ? plain : Object.class;
     }
 
     /** The payload type of a message or record type, which is its last type argument. */

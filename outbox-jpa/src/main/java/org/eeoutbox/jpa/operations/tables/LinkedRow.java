@@ -1,8 +1,6 @@
 package org.eeoutbox.jpa.operations.tables;
 
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -107,12 +105,7 @@ public record LinkedRow(
 
     /** When a copy's event was fired. */
     public Optional<Instant> originalTime() {
-        try {
-            return Optional.ofNullable(headers.get("ce.time"))
-                    .map(text -> OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
+        return new EventOrder(headers).time();
     }
 
     /** Whether it is an operator's request to process an event again. */

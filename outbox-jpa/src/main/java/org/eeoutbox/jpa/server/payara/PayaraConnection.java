@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -150,11 +149,7 @@ final class PayaraConnection implements Synchronization {
         Object restoring =
                 Proxy.newProxyInstance(base.getClassLoader(), base.getInterfaces(), (self, method, arguments) -> {
                     restore();
-                    try {
-                        return method.invoke(listener, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
+                    return Reflection.forward(method, listener, arguments);
                 });
         handle.call("setEnlistmentSuspended", true);
         changes.push(() -> {

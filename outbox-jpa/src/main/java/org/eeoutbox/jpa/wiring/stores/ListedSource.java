@@ -1,20 +1,18 @@
 package org.eeoutbox.jpa.wiring.stores;
 
-import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.jdbc.ForwardingSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The data source that the application has last listed under a name. Each JNDI look-up may return a new wrapper of one
  * pool, so only a connection's URL shows whether a replacement leads somewhere else. Thread-safe.
  */
-final class ListedSource implements DataSource {
+final class ListedSource implements ForwardingSource {
 
     private final AtomicReference<@Nullable String> firstUrl = new AtomicReference<>();
 
@@ -56,14 +54,15 @@ final class ListedSource implements DataSource {
         return !moved && current().filter(source -> source.equals(compared)).isPresent();
     }
 
-    private DataSource source() throws SQLException {
+    @Override
+    public DataSource target() throws SQLException {
         return current()
                 .orElseThrow(() -> new SQLException("Tenants.stores() has no data source for this store.", "08001"));
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-        DataSource source = source();
+        DataSource source = target();
         Connection connection = source.getConnection();
         try {
             if (staying || !source.equals(compared)) {
@@ -90,41 +89,6 @@ final class ListedSource implements DataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return source().getConnection(user, password);
-    }
-
-    @Override
-    public PrintWriter getLogWriter() throws SQLException {
-        return source().getLogWriter();
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter writer) throws SQLException {
-        source().setLogWriter(writer);
-    }
-
-    @Override
-    public int getLoginTimeout() throws SQLException {
-        return source().getLoginTimeout();
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        source().setLoginTimeout(seconds);
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return current().orElseThrow(SQLFeatureNotSupportedException::new).getParentLogger();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return source().unwrap(type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return source().isWrapperFor(type);
+        return target().getConnection(user, password);
     }
 }

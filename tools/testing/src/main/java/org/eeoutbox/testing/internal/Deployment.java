@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eeoutbox.internal.reflect.Types;
 
 /**
  * The classes of the application under test, and those among them that CDI discovers.
@@ -179,11 +180,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
 
     /** Like a server, skips a class whose optional dependency is absent. */
     static Optional<Class<?>> load(String name) {
-        try {
-            return Optional.of(Class.forName(name, false, Thread.currentThread().getContextClassLoader()));
-        } catch (ClassNotFoundException | NoClassDefFoundError e) {
-            return Optional.empty();
-        }
+        return Types.find(name, Thread.currentThread().getContextClassLoader());
     }
 
     static boolean isAnnotatedBean(Class<?> type) {

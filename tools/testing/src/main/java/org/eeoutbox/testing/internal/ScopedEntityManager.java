@@ -4,9 +4,9 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.TransactionRequiredException;
 import jakarta.transaction.Synchronization;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Set;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction-scoped persistence context. Outside a transaction, each call gets an empty context. */
@@ -21,13 +21,9 @@ record ScopedEntityManager(EntityManagerFactory factory) {
         if (!NarayanaServices.isOpen() && WRITES.contains(method.getName())) {
             throw new TransactionRequiredException("EntityManager." + method.getName() + " needs a transaction.");
         }
-        try {
-            // A query outlives this call, so its entity manager stays open until the factory closes.
-            return method.invoke(
-                    NarayanaServices.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        }
+        // A query outlives this call, so its entity manager stays open until the factory closes.
+        return Reflection.forward(
+                method, NarayanaServices.isOpen() ? ofTransaction() : factory.createEntityManager(), arguments);
     }
 
     private EntityManager ofTransaction() {

@@ -8,7 +8,6 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import java.util.stream.IntStream;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
@@ -279,10 +279,7 @@ final class ApplicationContract {
     }
 
     private static Class<?> classOf(Choice choice) {
-        return (choice.javaType() instanceof ParameterizedType generic ? generic.getRawType() : choice.javaType())
-                        instanceof Class<?> plain
-                ? plain
-                : Object.class;
+        return Types.raw(choice.javaType());
     }
 
     private static Class<?> load(String name) {

@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.RedactedException;
 import org.eeoutbox.relay.engine.Relay;
@@ -48,9 +49,7 @@ final class RelayRun implements RelayListener {
     }
 
     static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "outbox-test");
-        thread.setDaemon(true);
-        return thread;
+        return Threads.daemon("outbox-test", task);
     }
 
     /** Returns whether the channel is still available. */

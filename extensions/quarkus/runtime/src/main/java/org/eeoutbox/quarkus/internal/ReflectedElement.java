@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 
 /** The type and the annotations of a {@link ReflectedType}, or of one of its parts. Immutable. */
@@ -57,12 +58,7 @@ abstract class ReflectedElement implements Annotated {
     }
 
     private static Stream<Object> contentOf(Annotation container) {
-        try {
-            return Stream.of(
-                    (Object[]) container.annotationType().getMethod("value").invoke(container));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot read " + container, e);
-        }
+        return Stream.of((Object[]) Reflection.member(container, "value"));
     }
 
     @Override

@@ -1,0 +1,45 @@
+package org.eeoutbox.jpa.operations;
+
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.function.Function;
+import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.jpa.operations.tables.Operator;
+import org.eeoutbox.jpa.operations.tables.Session;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives the operations and the views their {@link Access}. */
+@NullMarked
+@SuppressWarnings("NullAway.Init") // CDI sets the fields.
+abstract class Guarded {
+
+    @Inject
+    private Stores stores;
+
+    @Inject
+    private OperatorContext context;
+
+    /** Present in the instances for a chosen store and for a tool, which are no beans and get no injection. */
+    private final Optional<Access> given;
+
+    Guarded(Optional<Access> given) {
+        this.given = given;
+    }
+
+    Access access() {
+        return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    }
+
+    <T> T view(Access.Subject subject, Function<Operator, T> work) {
+        return access().run(Access.Role.VIEWER, subject, work);
+    }
+
+    <T> T change(Access.Subject subject, Function<Operator, T> work) {
+        return access().change(subject, work);
+    }
+
+    /** Runs one transaction whose arguments name no tenant. */
+    <T> T read(Access.Role role, String what, Session.Work<T> work) {
+        return access().run(role, Access.Subject.NONE, operator -> operator.run(what, work));
+    }
+}
