@@ -4,7 +4,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.eeoutbox.internal.host.Threads;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +25,13 @@ final class ClientDefinitions {
     }
 
     private static ConfigDef withKafkasLoader(Supplier<ConfigDef> definition) {
-        return Threads.withLoader(ConfigDef.class.getClassLoader(), definition);
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(ConfigDef.class.getClassLoader());
+        try {
+            return definition.get();
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
     }
 }

@@ -12,7 +12,6 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 import org.jspecify.annotations.NullMarked;
@@ -47,9 +46,13 @@ final class KafkaRecordDeserializer implements RecordDeserializer {
         Map<String, Object> properties = new HashMap<>(configured);
         properties.putAll(GENERIC);
         this.returnClass = ReturnClass.takeOver(properties);
-        // The application may lack outbox-avro or Apicurio.
-        Optional<Class<?>> own = Types.find(OWN_DATUM_PROVIDER, ApplicationLoader.of(KafkaRecordDeserializer.class));
-        properties.compute(DATUM_PROVIDER, (key, configuredProvider) -> own.orElse(null));
+        try {
+            properties.put(
+                    DATUM_PROVIDER,
+                    Class.forName(OWN_DATUM_PROVIDER, false, ApplicationLoader.of(KafkaRecordDeserializer.class)));
+        } catch (ClassNotFoundException | LinkageError e) { // The application lacks outbox-avro or Apicurio.
+            properties.remove(DATUM_PROVIDER);
+        }
         this.classHeader = String.valueOf(properties.getOrDefault(CLASS_HEADER_KEY, CLASS_HEADER));
         this.deserializer = (Deserializer<?>) Utils.newInstance(type);
         deserializer.configure(properties, false);

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.Rebalances;
-import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,11 @@ final class SmallRyeRebalances implements Rebalances {
                 revoke(consumer, partitions::contains);
             }
             Optional<Object> delegate = delegates.computeIfAbsent(group, ofApplication);
-            return delegate.isPresent() ? Reflection.forward(method, delegate.get(), arguments) : null;
+            try {
+                return delegate.isPresent() ? method.invoke(delegate.get(), arguments) : null;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
         });
     }
 
