@@ -73,6 +73,10 @@ public final class Table {
                 json());
     }
 
+    public Set<String> rows() {
+        return Collections.unmodifiableSet(rows.keySet());
+    }
+
     public Set<String> columns() {
         return Collections.unmodifiableSet(columns);
     }

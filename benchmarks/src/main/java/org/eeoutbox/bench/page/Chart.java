@@ -18,16 +18,26 @@ import org.jspecify.annotations.NullMarked;
 final class Chart {
 
     /** {@code row} gives a contender's row in the table. */
-    private record Panel(String title, String unit, String table, String column, UnaryOperator<String> row) {
-
-        Panel(String title, String unit, String table, String column) {
-            this(title, unit, table, column, UnaryOperator.identity());
-        }
-    }
+    private record Panel(
+            String title, String unit, String table, String column, List<Series> series, UnaryOperator<String> row) {}
 
     private record Series(String row, String label, String colour) {}
 
+    private static final String GREY = "#9aa4af";
+    private static final Series OUTBOX = new Series("outbox", "EE Outbox", "#0b62c4");
+    private static final Series GRUELBOX = new Series("gruelbox", "gruelbox", GREY);
+    private static final Series MODULITH = new Series("modulith", "Spring Modulith", GREY);
+    private static final List<Series> RELAYS =
+            List.of(OUTBOX, new Series("debezium", "Debezium", GREY), GRUELBOX, MODULITH);
+    private static final List<Series> WRITERS = List.of(
+            OUTBOX,
+            new Series("debezium-jpa", "Debezium, JPA", GREY),
+            new Series("debezium", "Debezium, JDBC", GREY),
+            GRUELBOX,
+            MODULITH);
+
     private static final String RATE = "median events/s, higher is better";
+    private static final String P50 = "p50 in ms, lower is better";
     private static final Work LARGE = new Work(Plan.full(1).large().events(), 1_000);
     private static final List<Panel> PANELS = List.of(
             new Panel(
@@ -35,25 +45,15 @@ final class Chart {
                     RATE,
                     "growth",
                     Drain.RATE,
+                    RELAYS,
                     contender -> Growth.row(contender, LARGE)),
-            new Panel(
-                    "Short drain that fits in the buffers",
-                    "median events/s on another machine; compare only these bars",
-                    "drain",
-                    Drain.RATE),
-            new Panel("Latency at 200 events/s", "p50 in ms, lower is better", "latency200", Latency.MEDIAN),
-            new Panel("Latency at 1,000 events/s", "p50 in ms, lower is better", "latency1000", Latency.MEDIAN));
-
-    private static final String GREY = "#9aa4af";
-    private static final List<Series> SERIES = List.of(
-            new Series("outbox", "EE Outbox", "#0b62c4"),
-            new Series("debezium", "Debezium", GREY),
-            new Series("gruelbox", "gruelbox", GREY),
-            new Series("modulith", "Spring Modulith", GREY));
+            new Panel("Short drain that fits in the buffers", RATE, "drain", Drain.RATE, RELAYS, row -> row),
+            new Panel("Latency at 200 events/s", P50, "latency200", Latency.MEDIAN, WRITERS, row -> row),
+            new Panel("Latency at 1,000 events/s", P50, "latency1000", Latency.MEDIAN, WRITERS, row -> row));
 
     private static final int MARGIN = 20;
     private static final int PANEL_WIDTH = 410;
-    private static final int PANEL_HEIGHT = 170;
+    private static final int PANEL_HEIGHT = 185;
     private static final int HEADING_HEIGHT = 46;
     private static final int ROW_HEIGHT = 26;
     private static final int LABEL_WIDTH = 115;
@@ -89,14 +89,14 @@ final class Chart {
     }
 
     private static String bars(Table table, Panel panel) {
-        double[] values = SERIES.stream()
+        double[] values = panel.series().stream()
                 .mapToDouble(series -> table.median(panel.row().apply(series.row()), panel.column())
                         .orElse(Double.NaN))
                 .toArray();
         double max = Arrays.stream(values).filter(Double::isFinite).max().orElse(0);
         StringBuilder bars = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
-            Series series = SERIES.get(i);
+            Series series = panel.series().get(i);
             boolean measured = Double.isFinite(values[i]);
             long width = measured && max > 0 ? Math.round(LONGEST_BAR * values[i] / max) : 0;
             bars.append(String.format(

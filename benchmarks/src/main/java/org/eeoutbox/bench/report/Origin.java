@@ -15,16 +15,21 @@ public final class Origin {
 
     private Origin() {}
 
-    /** Ends in "-dirty" if the checkout has uncommitted changes. */
+    /** Ends in "-dirty" if there are uncommitted changes, other than to pages and to the record, which a run writes itself. */
     public static String commit() {
         try {
-            Process git =
-                    new ProcessBuilder("git", "describe", "--always", "--dirty", "--abbrev=8", "--exclude=*").start();
-            String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            return commit.isEmpty() ? "unknown" : commit;
+            String commit = output("git", "rev-parse", "--short=8", "HEAD");
+            String changes =
+                    output("git", "diff", "--name-only", "HEAD", "--", ":!*.md", ":!*.svg", ":!*/recorded.json");
+            return commit.isEmpty() ? "unknown" : commit + (changes.isEmpty() ? "" : "-dirty");
         } catch (IOException e) {
             return "unknown";
         }
+    }
+
+    private static String output(String... command) throws IOException {
+        Process process = new ProcessBuilder(command).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     public static String machine() {

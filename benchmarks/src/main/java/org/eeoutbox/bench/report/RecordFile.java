@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.eeoutbox.bench.harness.Table;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -82,7 +84,10 @@ public record RecordFile(Path file) {
         return matching.isEmpty() ? Optional.empty() : Optional.of(ratios);
     }
 
-    /** The newest tables of full runs, with their commits. A table at a distance has a name such as "drain@1ms". */
+    /**
+     * The newest tables of full runs, with their commits. A table at a distance has a name such as "drain@1ms".
+     * "p50" and "p99" show a run's latencies at all its rates.
+     */
     public Report figures() {
         Report figures = baseline(FULL).orElseGet(Report::new);
         for (Report run : runs()) {
@@ -90,9 +95,26 @@ public record RecordFile(Path file) {
                 String suffix = run.setting(WORKLOAD).substring(FULL.length());
                 String note = "commit " + run.setting(Origin.COMMIT);
                 run.tables().forEach((name, table) -> figures.tables().put(name + suffix, table.withNote(note)));
+                for (String percentile : List.of("p50", "p99")) {
+                    byRate(run, percentile)
+                            .ifPresent(table -> figures.tables().put(percentile + suffix, table.withNote(note)));
+                }
             }
         }
         return figures;
+    }
+
+    private static Optional<Table> byRate(Report run, String percentile) {
+        Table all = new Table("From commit to consumer, " + percentile + " in ms", "contender");
+        run.tables().forEach((name, table) -> {
+            if (name.matches("latency\\d+")) {
+                String rate = String.format(Locale.ROOT, "%,d/s", Integer.valueOf(name.substring("latency".length())));
+                table.rows()
+                        .forEach(row ->
+                                table.cell(row, percentile + ", ms").forEach(figure -> all.add(row, rate, figure)));
+            }
+        });
+        return all.rows().isEmpty() ? Optional.empty() : Optional.of(all);
     }
 
     private List<Report> runs() {

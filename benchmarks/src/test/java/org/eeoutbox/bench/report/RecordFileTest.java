@@ -45,6 +45,19 @@ class RecordFileTest {
                 .hasValue(1);
     }
 
+    @Test
+    void theLatenciesOfAllRatesShareATable() throws IOException {
+        RecordFile file = RecordFile.in(directory);
+        Report run = run("full@1ms", "first", 1);
+        for (int rate : new int[] {200, 1_000}) {
+            run.table("latency" + rate, "Latency", "contender").add("outbox", "p50, ms", rate / 100.0);
+        }
+        file.add(run);
+
+        assertThat(file.figures().part("p50@1ms"))
+                .contains("commit first", "| contender | 200/s | 1,000/s |", "| outbox | 2.00 | 10.0 |");
+    }
+
     private static Report run(String workload, String commit, double figure, String... tables) {
         Report run = new Report();
         run.setting(RecordFile.WORKLOAD, workload);
