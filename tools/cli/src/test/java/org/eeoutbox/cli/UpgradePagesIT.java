@@ -30,7 +30,7 @@ class UpgradePagesIT {
 
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
-    private static final Path GENERAL_STEPS = Path.of("../../docs/upgrading.md");
+    private static final Path DEFECTS = Path.of("../../compatibility/defects.md");
     private static final int NEWEST = 12;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
@@ -190,7 +190,7 @@ class UpgradePagesIT {
         assertThat(shop.published()).containsExactly(pending);
         assertThat(blocks).as("blocks that the test did not run").isEmpty();
 
-        open(GENERAL_STEPS);
+        open(DEFECTS);
         blocks.removeIf(block -> !block.startsWith("SELECT"));
         assertThat(database.sql(OPERATOR, blocks.remove()))
                 .isEqualTo(database.sql("SELECT channel, published_at FROM outbox_published"));
