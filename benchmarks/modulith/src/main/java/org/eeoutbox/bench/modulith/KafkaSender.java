@@ -27,7 +27,7 @@ public class KafkaSender {
      * @param event from the publication registry
      * @return the broker's ack
      */
-    @ApplicationModuleListener(propagation = Propagation.SUPPORTS)
+    @ApplicationModuleListener(propagation = Propagation.NOT_SUPPORTED)
     public CompletableFuture<?> on(Placed event) {
         return kafka.send(topic, event.aggregate(), event.payload());
     }
