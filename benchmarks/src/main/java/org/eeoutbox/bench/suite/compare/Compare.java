@@ -152,6 +152,10 @@ public final class Compare implements Subcommand {
                 System.err.println("bench: Nothing is measured without EE Outbox.");
                 return 1;
             }
+            if (!lab.missing().isEmpty() && json != null && RECORD.isNamedBy(json)) {
+                System.err.println("bench: Nothing is recorded without " + String.join(", ", lab.missing()) + ".");
+                return 1;
+            }
             report.setting(RecordFile.WORKLOAD, workload());
             if (!only.isEmpty()) {
                 report.setting(RecordFile.ONLY, String.join(",", only));
