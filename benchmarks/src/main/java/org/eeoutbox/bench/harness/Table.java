@@ -73,6 +73,13 @@ public final class Table {
                 json());
     }
 
+    /** A copy with the rows whose names contain a text. */
+    public Table withRows(String text) {
+        Table copy = of(titles(), json());
+        copy.rows.keySet().removeIf(row -> !row.contains(text));
+        return copy;
+    }
+
     public Set<String> rows() {
         return Collections.unmodifiableSet(rows.keySet());
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 public final class Page implements Subcommand {
 
     private static final Pattern PART =
-            Pattern.compile("(<!-- ([\\w@.]+)(?:: ([^\n]+))? -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+            Pattern.compile("(<!-- ([\\w@.]+)(?:\\[(\\S+)])?(?:: ([^\n]+))? -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
     @Override
     public Integer call() throws IOException {
@@ -33,13 +33,20 @@ public final class Page implements Subcommand {
     static String render(String page, Report report) {
         return PART.matcher(page)
                 .replaceAll(part -> Matcher.quoteReplacement(
-                        part.group(1) + "\n" + content(part, report).strip() + "\n\n" + part.group(4)));
+                        part.group(1) + "\n" + content(part, report).strip() + "\n\n" + part.group(5)));
     }
 
-    /** A marker is {@code name}, or {@code name: column; column} to select columns. */
+    /** A marker is {@code name}, {@code name: column; column}, or {@code name[text]: column} to select rows too. */
     private static String content(MatchResult marker, Report report) {
         String name = marker.group(2);
-        String selection = marker.group(3);
-        return selection == null ? report.part(name) : report.part(name, List.of(selection.split("; ", -1)));
+        String rows = marker.group(3);
+        String selection = marker.group(4);
+        if (selection == null) {
+            return report.part(name);
+        }
+        List<String> columns = List.of(selection.split("; ", -1));
+        return rows == null
+                ? report.part(name, columns)
+                : report.table(name).withRows(rows).markdown(columns);
     }
 }

@@ -78,6 +78,18 @@ class PageTest {
     }
 
     @Test
+    void aMarkerSelectsRowsByAPartOfTheirNames() {
+        Report report = new Report();
+        Table table = report.table("growth", "Growth", "contender, events");
+        table.add("outbox, 200,000", "events/s", 333);
+        table.add("outbox, 2,000,000", "events/s", 222);
+
+        assertThat(Page.render("<!-- growth[2,000,000]: events/s -->\n<!-- end -->", report))
+                .contains("| outbox, 2,000,000 | 222 |")
+                .doesNotContain("333");
+    }
+
+    @Test
     void replacesOnlyWhatIsBetweenMarkers() {
         Report report = new Report();
         report.table("drain", "How fast", "contender").add("outbox", "events/s", 200);
