@@ -131,13 +131,13 @@ class BrokerGuidesTest {
     void nettysBomIsImportedAsInTheTestsWithArtemis() {
         String pom = Guide.read("pom.xml");
         String version = pom.split("</?netty.version>", -1)[1];
-        String bom = JMS.block("xml", "\n</dependencyManagement>");
+        String client = JMS.block("xml", "artemis-jakarta-client");
+        String bom = client.split("</?dependencyManagement>", -1)[1];
 
-        assertThat(JMS.block("xml", "artemis-jakarta-client"))
-                .containsIgnoringWhitespaces(bom)
-                .contains(pom.split("</?artemis.version>", -1)[1]);
+        assertThat(client).contains(pom.split("</?artemis.version>", -1)[1]);
+        assertThat(bom).contains("netty-bom");
         assertThat(pom.replace("${netty.version}", version).replaceAll("<!--.*-->", ""))
-                .containsIgnoringWhitespaces(bom.replaceAll("</?(dependencyManagement|dependencies)>", ""));
+                .containsIgnoringWhitespaces(bom.replaceAll("</?dependencies>", ""));
     }
 
     @Test
