@@ -30,7 +30,9 @@ abstract class ShopContract extends ShopFailures {
             "consumer, event, seen FROM note",
             "* FROM coupon",
             "* FROM redemption",
-            "channel, aggregateid, sequence FROM outbox_published",
+            // A call that queues behind a batch's deadlock with the singleton can exceed WildFly's access timeout.
+            // It is then parked and retried, and the tally shows that it has had one effect.
+            "channel, aggregateid, sequence FROM outbox_published WHERE channel NOT LIKE 'calls-singleton@%'",
             "channel, sequence, attempts FROM outbox_quarantine");
 
     /** Whether the provider is Hibernate rather than EclipseLink. */
