@@ -103,8 +103,9 @@ class SharedJarIT {
                             "refers to ${STAGE}",
                             "refers to ${PREFIX}",
                             "refers to ${SUFFIX}")
-                    .containsPattern("CDI deployment failure:Firing .*Charged .* no encryption is configured")
-                    .contains("The channel 'parcels' has no connector")
+                    .contains("CDI deployment failure:The outbox has found 2 problems:")
+                    .containsPattern("\n\\d\\. Firing .*Charged .* no encryption is configured")
+                    .containsPattern("\n\\d\\. Firing .*Shipped .* The channel 'parcels' has no connector")
                     .contains("Call a @Transactional method of another bean")
                     .doesNotContain("OUTBOX-115", "OUTBOX-343");
         }
