@@ -99,6 +99,7 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitLog(page.next("Mail "));
+        page.next("DailyTotal"); // ShopGuideTest runs it.
     }
 
     private void failures(GuideChapter page) throws IOException {
