@@ -183,7 +183,10 @@ class EventMistakesTest {
         List.of(new Refunded(1), new Opened(0), new Closed(0), new Joined("1", new Customer()))
                 .forEach(orders::fire);
 
-        assertThat(log.lines("OUTBOX-1")).noneMatch(line -> line.matches("OUTBOX-1(05|10|15).*"));
+        // The build's own system properties, such as outbox.tests.jdk, are rightly reported as unknown keys.
+        assertThat(log.lines("OUTBOX-1"))
+                .filteredOn(line -> !line.contains("'outbox.tests."))
+                .noneMatch(line -> line.matches("OUTBOX-1(05|10|15).*"));
     }
 
     @Test
