@@ -6,6 +6,7 @@
       <property name="serverName">outbox</property>
       <property name="serverStartTimeout">180</property>
       <property name="appDeployTimeout">120</property>
+      <property name="appUndeployTimeout">120</property>
       <property name="outputToConsole">false</property>
     </configuration>
   </container>
