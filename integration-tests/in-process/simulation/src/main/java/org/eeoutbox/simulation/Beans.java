@@ -72,15 +72,14 @@ final class Beans {
             REQUEST.set(CurrentDelivery.of(context)
                     .flatMap(CurrentDelivery::request)
                     .orElse(null));
+            Consumer consumer = Consumer.valueOf(bean.toUpperCase(Locale.ROOT));
+            String payload = (String) arguments[0];
             Step step = Node.current()
-                    .step(
-                            Step.Kind.INVOKE,
-                            Consumer.valueOf(bean.toUpperCase(Locale.ROOT)),
-                            (String) arguments[0],
-                            (EventMetadata) arguments[1])
+                    .step(Step.Kind.INVOKE, consumer, payload, (EventMetadata) arguments[1])
                     .batched(Jta.isOpen())
                     .begin();
             Step.Result result = Step.Result.FAILED;
+            Runnable end = Node.current().beginInvocation(consumer, payload);
             try {
                 Object returned = context.proceed();
                 result = Step.Result.OK;
@@ -91,6 +90,7 @@ final class Beans {
             } finally {
                 step.end(result);
                 REQUEST.remove();
+                end.run();
             }
         }
     }

@@ -3,7 +3,6 @@ package org.eeoutbox.simulation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Step;
 
@@ -12,7 +11,7 @@ final class Conditions {
 
     private final History history;
     private final Map<String, Step> unknownTenants = new ConcurrentHashMap<>();
-    private final AtomicLong skippedNanos = new AtomicLong();
+    private final ConsumerClock clock = new ConsumerClock(System::nanoTime);
     private volatile boolean stalled;
 
     Conditions(History history) {
@@ -35,15 +34,14 @@ final class Conditions {
         });
     }
 
-    /** The clock by which the nodes time calls and remember how they have gone. */
-    long consumerNanoTime() {
-        return System.nanoTime() + skippedNanos.get();
+    ConsumerClock clock() {
+        return clock;
     }
 
     /** For when no call is running, which would seem to have taken that long. */
     void skip(Duration time) {
         history.step(Step.Kind.TIME_PASSES).note(time.toString()).begin();
-        skippedNanos.addAndGet(time.toNanos());
+        clock.skip(time);
     }
 
     /** Whether the relays leave parked copies alone, as they do when they are far behind. */

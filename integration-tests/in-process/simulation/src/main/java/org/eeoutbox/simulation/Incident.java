@@ -103,6 +103,7 @@ final class Incident {
                 poisoned = poison(outage.consumer(), 2);
                 outlastAttempts(outage);
             }
+            world.conditions().clock().setCallsAreQuick(true);
             if (!outage.tenant().isEmpty() && (settings.local() || parks()) && settings.hasAllSpareThreads()) {
                 watchOtherTenant(outage.consumer());
             }
@@ -173,7 +174,8 @@ final class Incident {
 
     /** The consumer works for a tenant that is new to the nodes, so it must get that tenant's events, and not only by parking. */
     private void watchOtherTenant(Consumer consumer) {
-        // A loaded machine can make a healthy call slow. The pauses add up to more than the diversion that follows.
+        // A loaded machine can have made an earlier call slow. The pauses add up to more than the diversion that
+        // follows.
         watchDirectCalls(consumer, true, parked -> linger(Duration.ofMillis(100 * parked), () -> false));
     }
 

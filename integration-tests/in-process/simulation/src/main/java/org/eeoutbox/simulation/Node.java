@@ -66,7 +66,7 @@ final class Node {
                         this::newThread,
                         this::recording,
                         () -> (System.nanoTime() - ORIGIN) * SPEED,
-                        world.conditions()::consumerNanoTime,
+                        world.conditions().clock()::nanoTime,
                         SimulatedHost.SHORT_LEASE)
                 .start();
         running = node;
@@ -107,6 +107,14 @@ final class Node {
 
     void call(Consumer consumer, String payload, EventMetadata metadata) throws InterruptedException {
         world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload, metadata);
+    }
+
+    /** Returns what the invocation must run when it ends. One that meets an outage always takes time. */
+    Runnable beginInvocation(Consumer consumer, String payload) {
+        Service.Outage outage = world.service().outage();
+        return outage != null && outage.affects(consumer, world.tables().event(payload))
+                ? () -> {}
+                : world.conditions().clock().beginCall();
     }
 
     /** Describes a call on this node. */

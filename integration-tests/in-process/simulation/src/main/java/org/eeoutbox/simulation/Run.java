@@ -66,8 +66,9 @@ final class Run {
             boolean hasIncident = Deployments.isForOutages(world.seed()) || incidents.chance(0.1);
             if (world.settings().isolation().breaker() && incidents.chance(0.4)) {
                 world.calls().setHealthy(true);
+                world.conditions().clock().setCallsAreQuick(true);
                 incident.poisonFirst().ifPresent(undrained::add);
-                world.calls().setHealthy(false);
+                resumeFaults();
             }
             if (world.settings().onFailure() == OnFailure.PARK && plan.chance(0.25)) {
                 longHold();
@@ -252,7 +253,7 @@ final class Run {
     private void rename() {
         if (cluster.consumers().contains(Consumer.BILLING) && drain()) {
             cluster.renameBilling();
-            world.calls().setHealthy(false);
+            resumeFaults();
         }
     }
 
@@ -262,6 +263,11 @@ final class Run {
         operator.resumeAll();
     }
 
+    private void resumeFaults() {
+        world.conditions().clock().setCallsAreQuick(false);
+        world.calls().setHealthy(false);
+    }
+
     private Drain newDrain() {
         return new Drain(world, cluster, broker, operator);
     }
@@ -269,6 +275,7 @@ final class Run {
     private boolean drain() {
         world.service().recover();
         stopFaults();
+        world.conditions().clock().setCallsAreQuick(true);
         producer.sendAllMissing();
         while (world.settings().topology() == Topology.ADDS && cluster.addRefunds()) {
             cluster.poll();

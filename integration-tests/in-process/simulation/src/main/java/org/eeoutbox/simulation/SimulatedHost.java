@@ -44,7 +44,7 @@ record SimulatedHost(
         return relayClock.getAsLong();
     }
 
-    /** The calls hang in real time, and the oracle measures timeouts and requested waits in it. */
+    /** Unlike the relay's clock it is not sped up, since calls hang in real time and the oracle measures requested waits in it. */
     @Override
     public long consumerNanoTime() {
         return consumerClock.getAsLong();
