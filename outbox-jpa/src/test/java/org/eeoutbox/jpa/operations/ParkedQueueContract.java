@@ -30,6 +30,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
+import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -141,6 +142,32 @@ abstract class ParkedQueueContract extends NodeReportContract {
                 .isLessThan(10);
     }
 
+    @Test
+    void aBatchOfNeverParkedAggregatesDoesNotReadThePendingCopies() throws Exception {
+        int shard = addBacklog();
+
+        assertThat(rowsRead(sql -> {
+                    assertThat(new ParkedQueues(sql, BILLING, "order", id -> shard).mayExist(Set.of("new")))
+                            .isEmpty();
+                    return assertThat(ParkedQueues.mayExistOn(sql, BILLING)).isFalse();
+                }))
+                .isLessThan(BACKLOG / 10);
+    }
+
+    @Test
+    void aBatchLearnsOfWaitingCopiesWithoutReadingThem() throws Exception {
+        tables.blocked("other", BACKLOG);
+        if (schema.dialect().name().equals("postgresql")) {
+            tables.execute("ANALYZE outbox_waiting");
+        }
+        tables.execute("UPDATE outbox_waiting SET channel = '" + BILLING + "'");
+
+        assertThat(rowsRead(
+                        "outbox_waiting",
+                        sql -> assertThat(ParkedQueues.mayExistOn(sql, BILLING)).isTrue()))
+                .isLessThan(BACKLOG / 10);
+    }
+
     /** Adds pending copies of other aggregates to the shard of the one that is parked, after statistics without them. */
     private int addBacklog() throws SQLException {
         int shard = ShardHash.of(HELD.type(), HELD.id(), 8);
@@ -158,11 +185,16 @@ abstract class ParkedQueueContract extends NodeReportContract {
         return shard;
     }
 
-    /** By the database's own counters. On InnoDB those include all tables. */
     private long rowsRead(Sql.Work<?> work) throws SQLException {
+        return rowsRead("outbox_event", work);
+    }
+
+    /** By the database's own counters. On InnoDB those include all tables. */
+    private long rowsRead(String table, Sql.Work<?> work) throws SQLException {
         assumeFalse(schema.dialect().name().equals("h2"));
         String counters = schema.dialect().name().equals("postgresql")
-                ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relid = to_regclass('outbox_event')"
+                ? "SELECT relname, seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables"
+                        + " WHERE relid = to_regclass('" + table + "')"
                 : "SHOW SESSION STATUS LIKE 'Handler_read%'";
         return new SqlRunner(as("outbox_relay"), schema::context, Duration.ofMinutes(1)).commit(sql -> {
             // A pooled session still has the counts of its earlier transactions.

@@ -109,10 +109,9 @@ record BacklogPart(Kind kind, String channel, int shard) {
     }
 
     private String pending(Syntax syntax, int index) {
-        String of = " FROM outbox_event WHERE channel = ? AND shard = " + shard;
-        String first = of + " ORDER BY position";
-        return "SELECT " + index + ", COUNT(*), MIN(position), MAX(position), (SELECT MAX(position)" + of
-                + "), (SELECT occurred_at" + first + syntax.limit(1)
+        String first = " FROM outbox_event WHERE channel = ? AND shard = " + shard + " ORDER BY position";
+        return "SELECT " + index + ", COUNT(*), MIN(position), MAX(position), (SELECT position" + first + " DESC"
+                + syntax.limit(1) + "), (SELECT occurred_at" + first + syntax.limit(1)
                 + "), CURRENT_TIMESTAMP, CURRENT_TIMESTAMP FROM (SELECT position"
                 + first + syntax.limit(COUNTED_OF_SHARD) + ") f";
     }

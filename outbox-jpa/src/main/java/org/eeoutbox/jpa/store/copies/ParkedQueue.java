@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.store.copies;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +56,11 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
      */
     public Parking.State state() throws SQLException {
         // An aggregate with parked copies has a sequence counter, unless that was deleted, which first raises the
-        // sequence floor. Without a counter, only a pending copy escapes the other queries. MIN always uses an index.
+        // sequence floor. Without a counter, only a pending copy escapes the other queries.
         Fragment counter = Fragment.of("SELECT 'parked' FROM outbox_aggregate").where(aggregate());
-        Fragment floor = Fragment.of(
-                "SELECT 'parked' FROM outbox_schema WHERE version < 0 AND applied_at > ?"
-                        + " AND (SELECT MIN(position) FROM outbox_event WHERE channel = ? AND shard = ?) IS NOT NULL",
-                Instant.EPOCH,
-                key.channel(),
-                shard);
+        Fragment inShard =
+                Fragment.of("outbox_event WHERE channel = ? AND shard = ? ORDER BY position", key.channel(), shard);
+        Fragment floor = ParkedQueues.ifFloorRaised(sql, "'parked'", inShard);
         // Requests have no counter. Selecting only them here would scan a blocked aggregate's whole queue.
         Fragment waiting = ifAny("parked", Fragment.of("outbox_waiting").where(aggregate()));
         Fragment quarantined = ifAny("parked", quarantined());

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -31,27 +30,38 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
      */
     private static final int MAX_ROWS = 1_000;
 
-    /**
-     * Has a row if the sequence floor has ever been raised and the channel has pending copies. Otherwise every
-     * aggregate with pending copies has a counter in outbox_aggregate.
-     */
-    private static final String FLOOR = "outbox_schema WHERE version < 0 AND applied_at > ?"
-            + " AND (SELECT MIN(shard) FROM outbox_event WHERE channel = ?) IS NOT NULL";
+    private static final String PENDING = "outbox_event WHERE channel = ? ORDER BY shard";
 
     /** Makes the planner use the index by aggregate, also while the table is empty. */
     private static final String BY_AGGREGATE = " ORDER BY aggregateid";
 
     /**
      * Whether a parking channel may have any copies or requests. This is far cheaper than a query by ids, and enough for a consumer
-     * that has never failed. MIN always uses an index.
+     * that has never failed.
      */
     public static boolean mayExistOn(Sql sql, String channel) throws SQLException {
         List<Fragment> selects = new ArrayList<>();
         for (String table : List.of("outbox_aggregate", "outbox_waiting", "outbox_quarantine")) {
-            selects.add(Fragment.of("SELECT MIN(aggregatetype) FROM " + table + " WHERE channel = ?", channel));
+            selects.add(first(sql, Fragment.of(table + " WHERE channel = ? ORDER BY aggregatetype", channel)));
         }
-        selects.add(Fragment.of("SELECT '' FROM " + FLOOR, Instant.EPOCH, channel));
-        return sql.strings(Fragment.unionAll(selects)).stream().anyMatch(Objects::nonNull);
+        selects.add(ifFloorRaised(sql, "''", Fragment.of(PENDING, channel)));
+        return !sql.strings(Fragment.unionAll(selects)).isEmpty();
+    }
+
+    /**
+     * Has a row if the sequence floor has ever been raised and there are such pending copies. Otherwise every aggregate
+     * with pending copies has a counter in outbox_aggregate.
+     */
+    static Fragment ifFloorRaised(Sql sql, String columns, Fragment pending) {
+        String raised = "SELECT " + columns + " FROM outbox_schema WHERE version < 0 AND applied_at > ? AND ";
+        return Fragment.of(raised, Instant.EPOCH).append(first(sql, pending)).append(" IS NOT NULL");
+    }
+
+    /** Reads one row in an index's order. For MIN, PostgreSQL 15 and 16 read all rows if their statistics expect none. */
+    private static Fragment first(Sql sql, Fragment orderedRows) {
+        return Fragment.of("(SELECT '' FROM ")
+                .append(orderedRows)
+                .append(sql.syntax().limit(1) + ")");
     }
 
     /** Returns the ids of the aggregates that have parked copies or a catch-up, possibly with false positives. */
@@ -92,7 +102,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         List<Fragment> selects = new ArrayList<>(List.of(
                 held(ids),
                 select("counter", "outbox_aggregate WHERE channel = ?", ids),
-                Fragment.of("SELECT '', 'floor' FROM " + FLOOR, Instant.EPOCH, channel)));
+                ifFloorRaised(sql, "'', 'floor'", Fragment.of(PENDING, channel))));
         for (String table : List.of("outbox_waiting", "outbox_quarantine")) {
             selects.add(
                     limited(select("stored", table + " WHERE channel = ?", ids).append(BY_AGGREGATE), 1));

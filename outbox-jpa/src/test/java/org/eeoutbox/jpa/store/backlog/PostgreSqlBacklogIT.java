@@ -19,10 +19,15 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What it costs to look at large tables. */
+@TestMethodOrder(OrderAnnotation.class)
 class PostgreSqlBacklogIT {
 
     private static final int ROWS = 1_200_000;
@@ -55,6 +60,7 @@ class PostgreSqlBacklogIT {
     }
 
     /** Before and after the database has learned how large the tables are. */
+    @Order(1)
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLookAtAMillionRowsReadsFewOfThemByIndexes(boolean analyzed) throws SQLException {
@@ -66,7 +72,7 @@ class PostgreSqlBacklogIT {
         assertThat(orders.oldestAge()).hasValueSatisfying(age -> assertThat(age).isGreaterThan(Duration.ofMinutes(59)));
         assertThat(orders.waiting()).isEqualTo(JdbcBacklog.MOST);
 
-        String plan = plan();
+        String plan = plan("orders");
         assertThat(plan).doesNotContain("Seq Scan on outbox_event").contains("outbox_event_claim");
         assertThat(rowsReadFrom(plan, "outbox_event"))
                 .as(plan)
@@ -78,14 +84,30 @@ class PostgreSqlBacklogIT {
         }
     }
 
-    private static String plan() throws SQLException {
+    @Order(2)
+    @Test
+    void aBacklogThatTheStatisticsDoNotKnowIsNotReadWhole() throws SQLException {
+        execute("ANALYZE outbox_event");
+        execute("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                + " content_type, occurred_at) SELECT 'refunds', 0, gen_random_uuid(), 'order', 'a', 'order.placed', 1,"
+                + " 'text/plain', now() FROM generate_series(1, " + 2 * JdbcBacklog.COUNTED_OF_SHARD + ")");
+
+        String plan = plan("refunds");
+
+        assertThat(rowsReadFrom(plan, "outbox_event"))
+                .as(plan)
+                .contains(JdbcBacklog.COUNTED_OF_SHARD)
+                .allSatisfy(rows -> assertThat(rows).isLessThanOrEqualTo(JdbcBacklog.COUNTED_OF_SHARD));
+    }
+
+    private static String plan(String channel) throws SQLException {
         List<BacklogPart> parts = new ArrayList<>();
         for (int shard = 0; shard < SHARDS; shard++) {
-            parts.add(new BacklogPart(BacklogPart.Kind.PENDING, "orders", shard));
-            parts.add(new BacklogPart(BacklogPart.Kind.WAITING, "orders", shard));
+            parts.add(new BacklogPart(BacklogPart.Kind.PENDING, channel, shard));
+            parts.add(new BacklogPart(BacklogPart.Kind.WAITING, channel, shard));
         }
         String sql =
-                schema.text(BacklogPart.query(schema.dialect(), parts).text()).replace("?", "'orders'");
+                schema.text(BacklogPart.query(schema.dialect(), parts).text()).replace("?", "'" + channel + "'");
         List<String> lines = new ArrayList<>();
         try (Connection connection = postgres.dataSource().getConnection();
                 Statement statement = connection.createStatement();
