@@ -93,12 +93,9 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         return rows;
     }
 
-    /** Selects a label if there is such a row. The ORDER BY makes the planner use the index by aggregate. */
+    /** The ORDER BY makes the planner use the index by aggregate. */
     private Fragment ifAny(String label, Fragment rows) {
-        return Fragment.of("SELECT '" + label + "' FROM ")
-                .append(rows)
-                .append(" ORDER BY position" + sql.syntax().limit(1))
-                .parenthesized();
+        return ParkedQueues.ifAny(sql, label, rows.append(" ORDER BY position"));
     }
 
     /** Returns the sequence of the first event that a catch-up has yet to deliver for the aggregate. */

@@ -42,7 +42,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     public static boolean mayExistOn(Sql sql, String channel) throws SQLException {
         List<Fragment> selects = new ArrayList<>();
         for (String table : List.of("outbox_aggregate", "outbox_waiting", "outbox_quarantine")) {
-            selects.add(first(sql, Fragment.of(table + " WHERE channel = ? ORDER BY aggregatetype", channel)));
+            selects.add(ifAny(sql, "", Fragment.of(table + " WHERE channel = ? ORDER BY aggregatetype", channel)));
         }
         selects.add(ifFloorRaised(sql, "''", Fragment.of(PENDING, channel)));
         return !sql.strings(Fragment.unionAll(selects)).isEmpty();
@@ -54,14 +54,18 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
      */
     static Fragment ifFloorRaised(Sql sql, String columns, Fragment pending) {
         String raised = "SELECT " + columns + " FROM outbox_schema WHERE version < 0 AND applied_at > ? AND ";
-        return Fragment.of(raised, Instant.EPOCH).append(first(sql, pending)).append(" IS NOT NULL");
+        return Fragment.of(raised, Instant.EPOCH)
+                .append(ifAny(sql, "", pending))
+                .append(" IS NOT NULL");
     }
 
-    /** Reads one row in an index's order. For MIN, PostgreSQL 15 and 16 read all rows if their statistics expect none. */
-    private static Fragment first(Sql sql, Fragment orderedRows) {
-        return Fragment.of("(SELECT '' FROM ")
-                .append(orderedRows)
-                .append(sql.syntax().limit(1) + ")");
+    /**
+     * Selects a label if there is such a row. The ORDER BY makes the planner use its index. For MIN, PostgreSQL 15 and 16
+     * read all rows if their statistics expect none.
+     */
+    static Fragment ifAny(Sql sql, String label, Fragment orderedRows) {
+        Fragment query = Fragment.of("SELECT '" + label + "' FROM ").append(orderedRows);
+        return query.append(sql.syntax().limit(1)).parenthesized();
     }
 
     /** Returns the ids of the aggregates that have parked copies or a catch-up, possibly with false positives. */
