@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The clock by which the nodes time calls and remember how they have gone. On a loaded machine every call can exceed a timeout of
- * 150 ms, and then nothing drains. So the clock stands still during calls that are meant to be quick. Thread-safe.
+ * 150 ms, and then nothing drains. So the clock is paused during calls that should be quick. Thread-safe.
  */
 final class ConsumerClock {
 

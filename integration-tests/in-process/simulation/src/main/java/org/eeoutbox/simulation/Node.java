@@ -109,7 +109,7 @@ final class Node {
         world.calls().call(step(Step.Kind.CALL, consumer, payload, metadata), consumer, payload, metadata);
     }
 
-    /** Returns what the invocation must run when it ends. One that meets an outage always takes time. */
+    /** Returns what the invocation must run when it ends. The clock keeps running if an outage affects it. */
     Runnable beginInvocation(Consumer consumer, String payload) {
         Service.Outage outage = world.service().outage();
         return outage != null && outage.affects(consumer, world.tables().event(payload))

@@ -12,7 +12,7 @@ class ConsumerClockTest {
     private final ConsumerClock clock = new ConsumerClock(real::get);
 
     @Test
-    void standsStillUntilTheLastQuickCallHasEnded() {
+    void isPausedUntilTheLastQuickCallHasEnded() {
         clock.setCallsAreQuick(true);
         real.set(10);
         Runnable first = clock.beginCall();
