@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 11. Their owner is no superuser, and no member of the relay's role, to which a
+ * Upgrades the tables and roles of releases 4 to 12. Their owner is no superuser, and no member of the relay's role, to which a
  * superuser has handed the history over.
  */
 class UpgradePagesIT {
@@ -31,7 +31,7 @@ class UpgradePagesIT {
     private static final String DBA = "dba";
     private static final Path PAGES = Path.of("../../compatibility/upgrading");
     private static final Path DEFECTS = Path.of("../../compatibility/defects.md");
-    private static final int NEWEST = 12;
+    private static final int NEWEST = 13;
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
 
@@ -69,11 +69,13 @@ class UpgradePagesIT {
                 "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");
     }
 
-    @Test
-    void everyBlockOfTheNewestPageRuns() throws IOException, SQLException {
+    @ParameterizedTest
+    @ValueSource(ints = {12, NEWEST})
+    void everyBlockOfTheNewestPagesRuns(int release) throws IOException, SQLException {
         assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
+        // Release 12 has the same scripts as release 11.
         install("release-11", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "roles");
-        open("release-" + NEWEST + ".md");
+        open("release-" + release + ".md");
         UUID pending = shop.fire("1", "{}");
         shop.drain();
 

@@ -16,6 +16,7 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
+import org.eeoutbox.lab.ReleasedExample;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.Server;
@@ -28,30 +29,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples as each release compiled and configured them, with today's jars. */
 class ReleasedWarIT {
-    /** An example that a release has not changed is recorded only for the earlier one. */
+    /** These releases have not changed the example, which is recorded only for the earlier one. */
     private static final Map<String, String> UNCHANGED_SINCE =
             Map.of("release-5/billing", "release-4", "release-6/orders", "release-5");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** These examples logged no warning on their own releases. Release 10's are on set 4, and release 11's on set 5. */
+    /** These examples logged no warning on their own releases. Release 10's are on set 4, and the later ones on set 5. */
     @Nested
     class SinceRelease10 {
         @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11"})
+        @ValueSource(strings = {"release-10", "release-11", "release-12"})
         void anOrderIsPublishedAndBilled(String release) throws Exception {
             assertNoWarning(billAnOrder(release));
         }
 
         @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11"})
+        @ValueSource(strings = {"release-10", "release-11", "release-12"})
         void theQuickstartDelivers(String release) throws Exception {
             assertNoWarning(runTheQuickstart(release));
         }
 
         @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11"})
+        @ValueSource(strings = {"release-10", "release-11", "release-12"})
         void eachTenantGetsItsOwnInvoice(String release) throws Exception {
             assertNoWarning(billTwoTenants(release));
         }
@@ -156,8 +157,14 @@ class ReleasedWarIT {
 
     private War recorded(String release, String name) throws IOException {
         String folder = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
-        return War.copy(
-                GettingStarted.CHECKOUT.resolve("compatibility/apps/" + folder + "/" + name + ".war"), directory);
+        ReleasedExample example = ReleasedExample.of(folder, name + ".war");
+        War war = War.copy(example.files(), directory);
+        if (example.properties().isPresent()) {
+            war.withResource(
+                    "META-INF/microprofile-config.properties",
+                    example.properties().get());
+        }
+        return war;
     }
 
     private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {

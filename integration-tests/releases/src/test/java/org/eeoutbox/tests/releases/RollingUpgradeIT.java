@@ -67,10 +67,17 @@ class RollingUpgradeIT {
     }
 
     @Nested
-    @Tag("smoke")
     class FromTheEleventhRelease extends RollingUpgrade {
         FromTheEleventhRelease() {
             super("528b2640", 10);
+        }
+    }
+
+    @Nested
+    @Tag("smoke")
+    class FromTheTwelfthRelease extends RollingUpgrade {
+        FromTheTwelfthRelease() {
+            super("5704a4af", 10);
         }
     }
 
@@ -92,6 +99,13 @@ class RollingUpgradeIT {
     class FromTheEleventhReleaseAndBack extends UpgradeAndRollback {
         FromTheEleventhReleaseAndBack() {
             super("528b2640", ALL_NODES_REPORT);
+        }
+    }
+
+    @Nested
+    class FromTheTwelfthReleaseAndBack extends UpgradeAndRollback {
+        FromTheTwelfthReleaseAndBack() {
+            super("5704a4af", ALL_NODES_REPORT);
         }
     }
 }

@@ -34,8 +34,8 @@ class DefaultSetTest {
     private static final String KAFKA = "out.orders.connector=smallrye-kafka in.orders-loopback.group.id=shop ";
 
     @Test
-    void withoutTheKeyEveryDefaultIsThatOfRelease11() throws Exception {
-        URL jar = Path.of("../../../compatibility/api/release-11/outbox-api.jar")
+    void withoutTheKeyEveryDefaultIsThatOfRelease12() throws Exception {
+        URL jar = Path.of("../../../compatibility/api/release-12/outbox-api.jar")
                 .toUri()
                 .toURL();
         Map<String, String> released = new HashMap<>();
