@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Today's store reads what release 8 left when it crashed during a rolling release. */
-abstract class CrashUpgradeContract extends RollingUpgradeContract {
+abstract class CrashUpgradeContract extends SourceUpgradeContract {
 
     CrashUpgradeContract(String product) {
         super(product);

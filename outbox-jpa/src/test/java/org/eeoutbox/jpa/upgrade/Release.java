@@ -13,7 +13,8 @@ enum Release {
     EIGHTH("22c2b8da", 8),
     NINTH("6c926498", 8),
     TENTH("6c7e4910", 9),
-    ELEVENTH("528b2640", 10);
+    ELEVENTH("528b2640", 10),
+    TWELFTH("5704a4af", 10);
 
     final String commit;
     final int schemaVersion;

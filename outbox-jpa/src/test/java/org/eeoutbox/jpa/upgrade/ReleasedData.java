@@ -109,6 +109,12 @@ final class ReleasedData {
         return new ReleasedData(release, database, dump, "");
     }
 
+    /** What two applications with different sources stored on one channel, after one of them had stopped. */
+    static ReleasedData ofSources(Release release, String database) throws IOException {
+        String dump = resource("/released/" + release.commit + "/" + database + "-sources.sql");
+        return new ReleasedData(release, database, dump, "");
+    }
+
     static boolean hasNewerSchema(Release release) {
         return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
                 != null;

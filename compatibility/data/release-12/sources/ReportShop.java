@@ -1,0 +1,1 @@
+../../release-10/reports/ReportShop.java
