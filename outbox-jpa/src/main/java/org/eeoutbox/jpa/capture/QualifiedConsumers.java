@@ -1,17 +1,21 @@
 package org.eeoutbox.jpa.capture;
 
 import jakarta.enterprise.event.Event;
+import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.util.Nonbinding;
+import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
 import java.lang.annotation.Annotation;
+import java.lang.annotation.Repeatable;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -27,32 +31,92 @@ import org.jspecify.annotations.NullMarked;
  * <p>Code can add qualifiers with {@code select}, so in general only {@code fire} shows that. The deployment shows it if one
  * injected {@code Event} has the consumer's qualifier, and another has different ones.
  *
- * <p>If no event seems to have a qualifier at all, the application relies on getting them all, and is only warned.
+ * <p>The application is only warned where it may rely on getting all events: if no event seems to have a qualifier at all, or if
+ * only {@code Default} or a repeated qualifier in a declaration shows the mistake, since such programs deploy on set 5.
+ *
+ * <p>{@code Named} may merely name a parameter, so it counts only if an event of the consumer's class is injected or fired with one.
  */
 @NullMarked
 final class QualifiedConsumers {
 
     private static final int REFUSED_FROM = 5;
+    private static final int NEVER_REFUSED = Integer.MAX_VALUE;
 
-    private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier) {
+    /** One qualifier of a consumer's parameter. */
+    private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier, boolean refuses) {
 
         boolean concerns(Class<?> fired, EventType type) {
             return parameter.type().isAssignableFrom(fired) && parameter.takes(type);
         }
 
         boolean isMetBy(Collection<Annotation> qualifiers) {
-            return qualifiers.stream().anyMatch(each -> areEquivalent(each, qualifier));
+            return qualifier instanceof Default
+                    ? qualifiers.isEmpty()
+                    : qualifiers.stream().anyMatch(each -> areEquivalent(each, qualifier));
         }
     }
 
-    private record Injection(Class<?> eventClass, List<Annotation> qualifiers) {}
+    /**
+     * The qualifiers among some annotations, without {@code Any} and {@code Default}, which containers add to events by themselves.
+     *
+     * @param direct those that are not inside the container annotation of a repeated one
+     */
+    private record Qualifiers(List<Annotation> direct, List<Annotation> all) {
+
+        static Qualifiers in(Collection<Annotation> annotations) {
+            return new Qualifiers(
+                    annotations.stream().filter(Qualifiers::counts).toList(),
+                    annotations.stream()
+                            .flatMap(each -> Stream.concat(Stream.of(each), repeatedIn(each)))
+                            .filter(Qualifiers::counts)
+                            .toList());
+        }
+
+        boolean hasName() {
+            return direct.stream().anyMatch(Named.class::isInstance);
+        }
+
+        private static boolean counts(Annotation annotation) {
+            return annotation.annotationType().isAnnotationPresent(Qualifier.class)
+                    && !annotation.annotationType().getName().startsWith("jakarta.enterprise.");
+        }
+
+        private static Stream<Annotation> repeatedIn(Annotation container) {
+            for (Method member : container.annotationType().getDeclaredMethods()) {
+                Class<?> element = member.getReturnType().getComponentType();
+                if (member.getName().equals("value")
+                        && element != null
+                        && element.isAnnotationPresent(Qualifier.class)
+                        && element.isAnnotationPresent(Repeatable.class)
+                        && element.getAnnotation(Repeatable.class).value() == container.annotationType()) {
+                    return Stream.of((Annotation[]) Reflection.member(container, "value"));
+                }
+            }
+            return Stream.empty();
+        }
+    }
+
+    private record Injection(Class<?> eventClass, Qualifiers qualifiers) {
+
+        boolean canFire(Class<?> type) {
+            return eventClass.isAssignableFrom(type) || type.isAssignableFrom(eventClass);
+        }
+    }
 
     private final Set<Requirement> requirements = ConcurrentHashMap.newKeySet();
     private final Set<Injection> injections = ConcurrentHashMap.newKeySet();
+    private final Set<Requirement> firedWithAName = ConcurrentHashMap.newKeySet();
     private final Set<Mistake> logged = ConcurrentHashMap.newKeySet();
 
     void addConsumer(String method, UsedClasses.Parameter parameter, Annotation[] annotations) {
-        qualifiersIn(List.of(annotations)).forEach(each -> requirements.add(new Requirement(method, parameter, each)));
+        Qualifiers qualifiers = Qualifiers.in(List.of(annotations));
+        for (Annotation each : qualifiers.all()) {
+            requirements.add(
+                    new Requirement(method, parameter, each, qualifiers.direct().contains(each)));
+        }
+        Stream.of(annotations)
+                .filter(Default.class::isInstance)
+                .forEach(each -> requirements.add(new Requirement(method, parameter, each, false)));
     }
 
     void addInjections(AnnotatedType<?> type) {
@@ -63,7 +127,7 @@ final class QualifiedConsumers {
             if (place.getBaseType() instanceof ParameterizedType generic
                     && generic.getRawType() == Event.class
                     && generic.getActualTypeArguments()[0] instanceof Class<?> fired) {
-                injections.add(new Injection(fired, qualifiersIn(place.getAnnotations())));
+                injections.add(new Injection(fired, Qualifiers.in(place.getAnnotations())));
             }
         }
     }
@@ -72,29 +136,47 @@ final class QualifiedConsumers {
         List<Mistake> mistakes = new ArrayList<>();
         for (Requirement each : requirements) {
             List<Injection> qualified = injections.stream()
-                    .filter(injection -> !injection.qualifiers().isEmpty())
+                    .filter(injection -> !injection.qualifiers().all().isEmpty())
                     .filter(injection -> types.stream()
                             .anyMatch(type -> type.eventClass().isAssignableFrom(injection.eventClass())
                                     && each.concerns(injection.eventClass(), type)))
                     .toList();
-            List<Injection> excluded = qualified.stream()
-                    .filter(injection -> !each.isMetBy(injection.qualifiers()))
-                    .toList();
-            if (!excluded.isEmpty() && excluded.size() < qualified.size()) {
-                mistakes.add(mistake(each, excluded.get(0).eventClass(), REFUSED_FROM));
-            }
+            mistakeAmong(qualified, each).ifPresent(mistakes::add);
         }
         Mistake.report(mistakes, config);
         logged.addAll(mistakes);
     }
 
+    private static Optional<Mistake> mistakeAmong(List<Injection> qualified, Requirement requirement) {
+        List<Injection> excluded = qualified.stream()
+                .filter(each -> !requirement.isMetBy(each.qualifiers().all()))
+                .toList();
+        if (requirement.refuses() && isInjected(requirement, qualified)) {
+            for (Injection each : excluded) {
+                if (!each.qualifiers().direct().isEmpty()) {
+                    return Optional.of(mistake(requirement, each.eventClass(), REFUSED_FROM));
+                }
+            }
+        }
+        // Code can add a qualifier that an injection lacks, but cannot remove one that Default excludes.
+        return excluded.size() < qualified.size() || requirement.qualifier() instanceof Default
+                ? excluded.stream().findFirst().map(each -> mistake(requirement, each.eventClass(), NEVER_REFUSED))
+                : Optional.empty();
+    }
+
     /** Warns once for each consumer and class, or throws each time. */
-    void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> qualifiers, Config config) {
+    void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> annotations, Config config) {
         for (Requirement each : requirements) {
-            if (each.concerns(fired, type) && !each.isMetBy(qualifiers.get())) {
-                boolean selects = !qualifiersIn(qualifiers.get()).isEmpty()
-                        || injections.stream().anyMatch(injection -> each.isMetBy(injection.qualifiers()));
-                Mistake mistake = mistake(each, fired, selects ? REFUSED_FROM : Integer.MAX_VALUE);
+            if (!each.concerns(fired, type)) {
+                continue;
+            }
+            Qualifiers qualifiers = Qualifiers.in(annotations.get());
+            if (qualifiers.hasName()) {
+                firedWithAName.add(each);
+            }
+            if (!each.isMetBy(qualifiers.all()) && !onlyNamesItsParameter(each)) {
+                boolean selects = !qualifiers.direct().isEmpty() || isInjected(each, injections);
+                Mistake mistake = mistake(each, fired, each.refuses() && selects ? REFUSED_FROM : NEVER_REFUSED);
                 if (!logged.contains(mistake)) {
                     Mistake.report(List.of(mistake), config);
                     logged.add(mistake);
@@ -103,12 +185,17 @@ final class QualifiedConsumers {
         }
     }
 
-    /** Omits {@code Any} and {@code Default}, which containers add to events by themselves. */
-    private static List<Annotation> qualifiersIn(Collection<Annotation> annotations) {
-        return annotations.stream()
-                .filter(each -> each.annotationType().isAnnotationPresent(Qualifier.class)
-                        && !each.annotationType().getName().startsWith("jakarta.enterprise."))
-                .toList();
+    private boolean onlyNamesItsParameter(Requirement requirement) {
+        return requirement.qualifier() instanceof Named
+                && !firedWithAName.contains(requirement)
+                && injections.stream()
+                        .noneMatch(each -> each.qualifiers().hasName()
+                                && each.canFire(requirement.parameter().type()));
+    }
+
+    private static boolean isInjected(Requirement requirement, Collection<Injection> among) {
+        return among.stream()
+                .anyMatch(each -> requirement.isMetBy(each.qualifiers().direct()));
     }
 
     private static boolean areEquivalent(Annotation one, Annotation other) {
@@ -124,7 +211,8 @@ final class QualifiedConsumers {
         return new Mistake(
                 "The consumer " + unmet.method() + " has the qualifier " + unmet.qualifier() + ", but "
                         + fired.getName()
-                        + " is fired without it. Qualifiers are not stored, so the consumer would get those events too.",
+                        + (unmet.qualifier() instanceof Default ? " is fired with another" : " is fired without it")
+                        + ". Qualifiers are not stored, so the consumer would get those events too.",
                 "Declare one event class for each fact, and remove the qualifier.",
                 "and the consumer should get all events of that class, only remove its qualifier",
                 refusedFrom);

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.enterprise.util.Nonbinding;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
 import jakarta.transaction.Transactional;
+import java.lang.annotation.Annotation;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
@@ -25,6 +31,8 @@ import org.eeoutbox.testing.internal.Deployment;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Qualifiers are not stored, so set 5 refuses an event that a consumer's qualifier excludes. Older sets warn. */
 @Tag("smoke")
@@ -103,6 +111,170 @@ class QualifiedConsumersTest {
         Event<Booking> made;
     }
 
+    @Qualifier
+    @Retention(RetentionPolicy.RUNTIME)
+    @Repeatable(Labels.class)
+    public @interface Label {
+        String value();
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Labels {
+        Label[] value();
+    }
+
+    @ApplicationScoped
+    static class Mailer {
+        @Incoming("bookings")
+        public void mail(@Named("booking") Booking booking) {}
+    }
+
+    @ApplicationScoped
+    static class Receipts {
+        @Incoming("bookings")
+        public void print(@Named("booking") @Made Booking booking) {}
+    }
+
+    @ApplicationScoped
+    static class Statistics {
+        @Incoming("bookings")
+        public void count(@Default Booking booking) {}
+    }
+
+    @ApplicationScoped
+    static class Upgrades {
+        @Incoming("bookings")
+        public void offer(@Label("vip") Booking booking) {}
+    }
+
+    @ApplicationScoped
+    static class Lounge {
+        @Incoming("bookings")
+        public void invite(@Label("vip") @Label("abroad") Booking booking) {}
+    }
+
+    abstract static class Source {
+        abstract Event<Booking> event();
+    }
+
+    @ApplicationScoped
+    static class Unqualified extends Source {
+        @Inject
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class OfAny extends Source {
+        @Inject
+        @Any
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class NamedBookings {
+        @Inject
+        @Named("booking")
+        Event<Booking> event;
+    }
+
+    @ApplicationScoped
+    static class NamedTexts {
+        @Inject
+        @Named("booking")
+        Event<String> event;
+    }
+
+    @ApplicationScoped
+    static class NamedObjects {
+        @Inject
+        @Named("booking")
+        Event<Object> event;
+    }
+
+    @ApplicationScoped
+    static class Urgent extends Source {
+        @Inject
+        @Label("urgent")
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class UrgentAndMade extends Source {
+        @Inject
+        @Label("urgent")
+        @Made
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class Vips extends Source {
+        @Inject
+        @Label("vip")
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class VipsAbroad extends Source {
+        @Inject
+        @Label("vip")
+        @Label("abroad")
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class MadeByVipsAbroad extends Source {
+        @Inject
+        @Made
+        @Label("vip")
+        @Label("abroad")
+        Event<Booking> event;
+
+        @Override
+        Event<Booking> event() {
+            return event;
+        }
+    }
+
+    @ApplicationScoped
+    static class GroupsAbroad {
+        @Inject
+        @Label("group")
+        @Label("abroad")
+        Event<Booking> event;
+    }
+
+    private static final Annotation CANCELLED = new AnnotationLiteral<Cancelled>() {};
+
     @AutoClose
     private final Container container = new Container();
 
@@ -172,12 +344,175 @@ class QualifiedConsumersTest {
         assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Charges.charge has the qualifier");
     }
 
+    @Test
+    void namedDoesNotCountIfNoEventHasIt() throws Exception {
+        Desk desk = start(5, Mailer.class, Cancellations.class, Unqualified.class, NamedTexts.class);
+
+        desk.book();
+        desk.cancel();
+        fire(Unqualified.class);
+
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    @Test
+    void theQualifierBesideNamedStillCounts() throws Exception {
+        Desk desk = start(5, Receipts.class);
+
+        desk.book();
+
+        assertThatThrownBy(desk::cancel).hasMessageContainingAll("Receipts.print has the qualifier", "Made(");
+    }
+
+    @Test
+    void namedCountsIfAnInjectedEventHasIt() {
+        assertThatThrownBy(() -> start(5, Mailer.class, NamedBookings.class))
+                .hasStackTraceContaining("Mailer.mail has the qualifier");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {NamedBookings.class, NamedObjects.class})
+    void anEventWithoutTheInjectedNameIsRefused(Class<?> named) throws Exception {
+        deploy(5, Mailer.class, named, Unqualified.class);
+
+        assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("Mailer.mail has the qualifier");
+    }
+
+    @Test
+    void anotherSelectedNameIsRefused() throws Exception {
+        deploy(5, Mailer.class, Unqualified.class);
+
+        assertThatThrownBy(() -> fire(Unqualified.class, NamedLiteral.of("cancellation")))
+                .hasStackTraceContaining("Mailer.mail has the qualifier");
+    }
+
+    @Test
+    void namedCountsOnceAnEventWasFiredWithIt() throws Exception {
+        deploy(5, Mailer.class, Unqualified.class);
+
+        fire(Unqualified.class, NamedLiteral.of("booking"));
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+
+        fire(Unqualified.class);
+        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Mailer.mail has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class, CANCELLED))
+                .hasStackTraceContaining("Mailer.mail has the qualifier");
+    }
+
+    @Test
+    void defaultAndAnyExcludeNoEventWithoutAQualifier() throws Exception {
+        deploy(5, Statistics.class, Archive.class, Unqualified.class, OfAny.class);
+
+        fire(Unqualified.class);
+        fire(OfAny.class);
+        fire(OfAny.class, Default.Literal.INSTANCE);
+
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    @Test
+    void defaultBesideAnInjectedQualifierIsOnlyLogged() throws Exception {
+        Desk desk = start(5, Statistics.class);
+        assertThat(log.lines("OUTBOX-115")).hasSize(1);
+
+        desk.book();
+
+        assertThat(log.lines("OUTBOX-115"))
+                .singleElement()
+                .asString()
+                .contains("Statistics.count has the qualifier", "is fired with another");
+    }
+
+    @Test
+    void soIsDefaultBesideASelectedQualifier() throws Exception {
+        deploy(5, Statistics.class, Unqualified.class);
+
+        fire(Unqualified.class, CANCELLED);
+
+        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Statistics.count has the qualifier");
+    }
+
+    @Test
+    void repeatedQualifiersThatExcludeNothingKeepWorking() throws Exception {
+        deploy(5, Upgrades.class, Lounge.class, VipsAbroad.class);
+
+        fire(VipsAbroad.class);
+
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    @Test
+    void aRepeatedQualifierOfAnInjectedEventMeetsAConsumersQualifier() throws Exception {
+        deploy(5, Upgrades.class, Vips.class, MadeByVipsAbroad.class);
+
+        fire(Vips.class);
+        fire(MadeByVipsAbroad.class);
+
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    @Test
+    void aConsumersRepeatedQualifierIsOnlyLogged() throws Exception {
+        deploy(5, Lounge.class, Vips.class, VipsAbroad.class);
+        assertThat(log.lines("OUTBOX-115")).hasSize(1);
+
+        fire(Vips.class);
+
+        assertThat(log.lines("OUTBOX-115"))
+                .singleElement()
+                .asString()
+                .contains("Lounge.invite has the qualifier", "abroad");
+    }
+
+    @Test
+    void anInjectedEventsRepeatedQualifiersDoNotFailTheDeployment() throws Exception {
+        deploy(5, Upgrades.class, Vips.class, GroupsAbroad.class);
+
+        fire(Vips.class);
+
+        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Upgrades.offer has the qualifier");
+    }
+
+    @Test
+    void norDoTheyFailAnEventWithoutAQualifier() throws Exception {
+        deploy(5, Upgrades.class, VipsAbroad.class, Unqualified.class);
+
+        fire(Unqualified.class);
+
+        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Upgrades.offer has the qualifier");
+    }
+
+    /** The deployment cannot see whether the code adds the consumer's qualifier with {@code select}. */
+    @Test
+    void anInjectedEventThatLacksTheQualifierFailsTheDeployment() {
+        assertThatThrownBy(() -> start(5, Charges.class, Urgent.class))
+                .hasStackTraceContaining("Charges.charge has the qualifier");
+    }
+
+    @Test
+    void itDeploysWithBothQualifiers() throws Exception {
+        start(5, Charges.class, UrgentAndMade.class);
+
+        fire(UrgentAndMade.class);
+
+        assertThat(log.lines("OUTBOX-115")).isEmpty();
+    }
+
+    private void fire(Class<? extends Source> source, Annotation... selected) {
+        Event<Booking> event = container.beans().select(source).get().event().select(selected);
+        container.beans().select(Demarcation.class).get().run(() -> event.fire(new Booking("1")));
+    }
+
     private Desk start(int defaults, Class<?>... more) throws Exception {
-        List<Class<?>> classes = new ArrayList<>(List.of(Booking.class, Desk.class));
+        deploy(defaults, Stream.concat(Stream.of(Desk.class), Stream.of(more)).toArray(Class<?>[]::new));
+        return container.beans().select(Desk.class).get();
+    }
+
+    private void deploy(int defaults, Class<?>... more) throws Exception {
+        List<Class<?>> classes = new ArrayList<>(List.of(Booking.class));
         classes.addAll(List.of(more));
         container.start(
                 Deployment.of(QualifiedConsumersTest.class).change(classes, List.of()),
                 Map.of("outbox.defaults", Integer.toString(defaults)));
-        return container.beans().select(Desk.class).get();
     }
 }
