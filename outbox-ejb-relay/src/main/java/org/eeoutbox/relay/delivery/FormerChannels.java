@@ -4,15 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.CopyDelivery;
+import org.eeoutbox.relay.delivery.call.KeptCopies;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.FormerQueue;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
  * The parking channels that a node's consumers had under their former names. Filled at startup, and thread-safe
@@ -47,22 +49,26 @@ final class FormerChannels {
 
     private static LocalDestination.Consumers consumers(ChannelDeliveries events, List<Heir> all, String source) {
         return new LocalDestination.Consumers(
-                row -> new CopyDelivery(events, taking(all, row.event()), row, source, recorded -> true),
-                copy -> CopyDelivery.whyUnknown(taking(all, copy).consumer(), copy),
+                row -> new CopyDelivery(events, taking(events, all, row.claimed()), row, source, recorded -> true),
+                copy -> whyKept(events, taking(events, all, copy), copy),
                 () -> all.stream()
                         .anyMatch(each ->
                                 each.queue().isInUse() || each.consumer().isPaused()),
                 /* batches= */ false,
-                (copy, store) -> CopyDelivery.isHeldBack(taking(all, copy.event()), copy, store),
+                (copy, store) -> CopyDelivery.isHeldBack(taking(events, all, copy), copy, store),
                 () -> StoppedConsumers.describe(all.stream().map(Heir::consumer).toList()));
     }
 
-    private static Recipient taking(List<Heir> all, OutboxEvent copy) {
+    private static Recipient taking(ChannelDeliveries events, List<Heir> all, Claimed copy) {
         return all.stream()
                 .map(Heir::consumer)
-                .filter(each -> CopyDelivery.whyUnknown(each.consumer(), copy).isEmpty())
+                .filter(each -> whyKept(events, each, copy).isEmpty())
                 .findFirst()
                 .orElse(all.get(0).consumer());
+    }
+
+    private static Optional<String> whyKept(ChannelDeliveries events, Recipient heir, Claimed copy) {
+        return new KeptCopies(heir.consumer(), events.copiesForOthers()).whyKeptUnderFormerName(copy);
     }
 
     Set<String> names() {

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.delivery.call.ChannelDeliveries;
 import org.eeoutbox.relay.delivery.call.CopyDelivery;
+import org.eeoutbox.relay.delivery.call.KeptCopies;
 import org.eeoutbox.relay.delivery.call.Recipient;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.route.Routes;
@@ -65,7 +66,7 @@ final class LocalChannels {
         if (events.channel().isLocal()) {
             var consumers = new LocalDestination.Consumers(
                     row -> events.local(row, defaults.source()),
-                    events.channel()::whyUnknown,
+                    row -> events.channel().whyUnknown(row.event()),
                     () -> onlyCopies || events.isPaused(),
                     /* batches= */ true,
                     (row, store) -> false,
@@ -85,10 +86,7 @@ final class LocalChannels {
                             && !defaults.relayed().contains(own))) {
                 var consumers = new LocalDestination.Consumers(
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
-                        copy -> CopyDelivery.whyUnknown(
-                                consumer.consumer(),
-                                copy,
-                                events.copiesForOthers().knowsOtherNodes()),
+                        new KeptCopies(consumer.consumer(), events.copiesForOthers())::whyKept,
                         consumer::isPaused,
                         /* batches= */ false,
                         (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store)
@@ -138,7 +136,7 @@ final class LocalChannels {
                 Map.copyOf(types),
                 Map.copyOf(namesWithoutInbox),
                 former.names(),
-                event -> Optional.ofNullable(local.get(event.channel())).flatMap(own -> own.whyKept(event)));
+                row -> Optional.ofNullable(local.get(row.event().channel())).flatMap(own -> own.whyKept(row)));
     }
 
     Destinations destinations(Destinations brokers, Store store) {

@@ -20,6 +20,7 @@ import org.eeoutbox.relay.consumer.RequestContexts;
 import org.eeoutbox.relay.delivery.local.LocalDestination;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.engine.Destinations;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,8 @@ public final class OwnTenants {
                 : destinations.keeping(new OwnTenants(destinations, store, beans, names, nanoClock)::whyKept);
     }
 
-    private Optional<Destinations.Kept> whyKept(OutboxEvent event) {
+    private Optional<Destinations.Kept> whyKept(Claimed row) {
+        OutboxEvent event = row.event();
         return TenantNames.of(event.message())
                 .or(() -> ParkedCopy.tenant(event.message()))
                 .map(this::answerFor)

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,14 +28,14 @@ public record Destinations(
         Map<ServedConsumer, Set<String>> types,
         Map<ServedConsumer, Set<String>> namesWithoutInbox,
         Set<String> formerChannels,
-        Function<OutboxEvent, Optional<Kept>> whyKept) {
+        Function<Claimed, Optional<Kept>> whyKept) {
 
     /** Destinations whose consumers have no former names. */
     public Destinations(
             Function<String, Destination> byChannel,
             List<ServedConsumer> consumers,
             Map<ServedConsumer, Set<String>> types,
-            Function<OutboxEvent, Optional<Kept>> whyKept) {
+            Function<Claimed, Optional<Kept>> whyKept) {
         this(byChannel, consumers, types, Map.of(), Set.of(), whyKept);
     }
 
@@ -43,7 +43,7 @@ public record Destinations(
     public Destinations(
             Function<String, Destination> byChannel,
             List<ServedConsumer> consumers,
-            Function<OutboxEvent, Optional<Kept>> whyKept) {
+            Function<Claimed, Optional<Kept>> whyKept) {
         this(byChannel, consumers, Map.of(), whyKept);
     }
 
@@ -69,7 +69,7 @@ public record Destinations(
     /**
      * Returns these destinations with a further check that can leave an event unpublished. The new check runs first.
      */
-    public Destinations keeping(Function<OutboxEvent, Optional<Kept>> first) {
+    public Destinations keeping(Function<Claimed, Optional<Kept>> first) {
         return new Destinations(
                 byChannel,
                 consumers,

@@ -127,7 +127,7 @@ final class Sender {
         }
         Optional<Destinations.Kept> why = event.fault().isPresent()
                 ? Optional.empty()
-                : relay.destinations().whyKept().apply(event.event());
+                : relay.destinations().whyKept().apply(event);
         why.ifPresent(reason -> kept.put(Chain.of(event), new KeptEvent(event, reason)));
         return why.isPresent();
     }

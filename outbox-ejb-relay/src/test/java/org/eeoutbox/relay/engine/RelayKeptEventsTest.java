@@ -24,7 +24,7 @@ class RelayKeptEventsTest extends RelayFixture {
     Destinations destinations(BrokerDestination publisher) {
         Destinations.Kept why = new Destinations.Kept(Failed.UNKNOWN_TYPE, "It is new.", reports::incrementAndGet);
         return Destinations.all(publisher)
-                .keeping(event -> kept.contains(event.id()) ? Optional.of(why) : Optional.empty());
+                .keeping(row -> kept.contains(row.event().id()) ? Optional.of(why) : Optional.empty());
     }
 
     @Test

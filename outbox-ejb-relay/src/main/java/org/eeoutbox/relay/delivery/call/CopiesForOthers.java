@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.delivery.call;
 
+import java.time.Instant;
 import java.util.Map;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
@@ -12,6 +14,7 @@ import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.presence.ChannelNodes;
@@ -68,9 +71,15 @@ public final class CopiesForOthers {
     }
 
     /** Whether a method that neither this node nor a known one has is gone. Otherwise an unknown node may still have it. */
-    public boolean knowsOtherNodes() {
+    boolean knowsOtherNodes() {
         OtherNodes others = nodes;
         return others != null && others.knowsAll(channel.name());
+    }
+
+    /** Whether another release of a consumer has had a method for an event since the given time. May block. */
+    boolean hadMethod(TypedConsumer consumer, EventMetadata event, Instant since) {
+        OtherReleases stopped = releases;
+        return stopped != null && stopped.hadMethod(consumer, event, since);
     }
 
     /** Whether an event may need copies. True if the database fails, which the event's single delivery then reports. */

@@ -13,7 +13,6 @@ import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
-import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.isolation.ConsumerTurn;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
@@ -109,60 +108,12 @@ public final class CopyDelivery extends Delivery {
         return new ConsumerTurn(consumer.isolation(), subject).isHeldBack();
     }
 
-    /** Why this deployment must leave a parked copy to another version of its consumer; empty if it can deliver the copy. */
-    public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy) {
-        return whyUnknown(consumer, copy, /* knowsOtherNodes= */ false);
-    }
-
-    /** If the other nodes are known, a method that none of them has is gone. Its copies are then kept only if a new event of their type would be. */
-    public static Optional<String> whyUnknown(TypedConsumer consumer, OutboxEvent copy, boolean knowsOtherNodes) {
-        if (isRequest(copy)) {
-            return takes(consumer, copy) || isMissedSubtype(consumer, copy.message())
-                    ? Optional.empty()
-                    : Optional.of("It is to be reprocessed, and the consumer of the deployment that found it does not"
-                            + " take its type.");
-        }
-        String method = copy.message().headers().get(ParkedCopy.METHOD);
-        ConsumerChannel channel = consumer.channel();
-        if (ParkedCopy.FOR_OTHER_NODE.equals(method) || (knowsOtherNodes && method != null && !takes(consumer, copy))) {
-            return channel.isLocal() && !takes(consumer, copy)
-                    ? channel.whyUnknown(copy)
-                    : channel.ownTopic()
-                            .whyKept(
-                                    consumer, ParkedCopy.metadata(copy.message().headers()));
-        }
-        return method == null || channel.settings().unknownTypes() == UnknownTypes.SKIP || takes(consumer, copy)
-                ? Optional.empty()
-                : Optional.of("It was parked for " + method
-                        + ", and the consumer of the deployment that found it does not take it.");
-    }
-
-    /** Missed events are selected by their type, so they include the subtypes that the consumer ignores. */
-    private static boolean isMissedSubtype(TypedConsumer consumer, OutboxMessage request) {
-        return !ReprocessRequest.repeatsEffect(request.headers())
-                && consumer.types()
-                        .filter(types -> types.contains(request.type()))
-                        .isPresent();
-    }
-
-    private static boolean takes(TypedConsumer consumer, OutboxEvent copy) {
-        ConsumerChannel channel = consumer.channel();
-        try {
-            Envelope event = isRequest(copy)
-                    ? requested(copy, channel, /* source= */ "")
-                    : new Envelope(ParkedCopy.metadata(copy.message().headers()), null);
-            return consumer.methodFor(channel.identify(event).metadata()).isPresent();
-        } catch (RuntimeException unreadable) {
-            return true; // The copy's delivery will fail, and report the cause.
-        }
-    }
-
     private static boolean isRequest(OutboxEvent copy) {
         return ReprocessRequest.isMarked(copy.message().headers());
     }
 
     /** The event that a request to reprocess repeats, as it was received. */
-    private static Envelope requested(OutboxEvent request, ConsumerChannel channel, String source) {
+    static Envelope requested(OutboxEvent request, ConsumerChannel channel, String source) {
         return ReprocessRequest.event(request, channel.name())
                 .map(event -> Envelope.of(event, source))
                 .orElseGet(() -> ParkedCopy.restore(request.message(), /* followsSkip= */ false));

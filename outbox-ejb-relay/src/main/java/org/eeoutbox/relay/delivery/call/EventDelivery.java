@@ -305,12 +305,17 @@ final class EventDelivery extends Delivery {
                 progressOf(consumer.name()).isTakenElsewhere());
     }
 
-    /** Marks the copy of an event that was diverted without a call, so that the copy's first call uses no attempt. */
-    private static OutboxMessage marked(
-            OutboxMessage copy, Recipient consumer, ConsumerProgress progress, Route route) {
-        boolean diverted = progress.isAt(CallVerdict.NotCalled.DIVERTED)
-                || consumer.isolation().parksEvents(route.owned().tenant());
-        return diverted && !progress.wasCalled() ? RecordedFailure.markDiverted(copy) : copy;
+    /** Marks the copy of an event that has had no call. If its consumer is diverted, the copy's first call then uses no attempt. */
+    private OutboxMessage marked(OutboxMessage copy, Recipient consumer, ConsumerProgress progress, Route route) {
+        if (progress.wasCalled()) {
+            return copy;
+        }
+        if (progress.isAt(CallVerdict.NotCalled.DIVERTED)
+                || consumer.isolation().parksEvents(route.owned().tenant())) {
+            return RecordedFailure.markDiverted(copy);
+        }
+        LocalRow row = row();
+        return row != null && row.attempts() > 0 ? copy : RecordedFailure.markUntried(copy);
     }
 
     /** Records the result of parking. {@code copy} is empty if an operator has removed or changed the event's row. */

@@ -20,7 +20,7 @@ public final class LocalRow {
         this.queues = queues;
     }
 
-    Claimed claimed() {
+    public Claimed claimed() {
         return row;
     }
 

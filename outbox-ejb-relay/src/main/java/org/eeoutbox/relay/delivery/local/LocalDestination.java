@@ -53,7 +53,7 @@ public final class LocalDestination implements Destination {
      */
     public record Consumers(
             Function<LocalRow, Delivery> delivery,
-            Function<OutboxEvent, Optional<String>> whyUnknown,
+            Function<Claimed, Optional<String>> whyUnknown,
             BooleanSupplier paused,
             boolean batches,
             BiPredicate<Claimed, StoreHandle> holdsBack,
@@ -154,11 +154,12 @@ public final class LocalDestination implements Destination {
     }
 
     /** Why this deployment must leave an event to another one, if it must. */
-    public Optional<Destinations.Kept> whyKept(OutboxEvent event) {
+    public Optional<Destinations.Kept> whyKept(Claimed row) {
         return shared.consumers()
                 .whyUnknown()
-                .apply(event)
-                .map(reason -> new Destinations.Kept(Failed.UNKNOWN_TYPE, reason, () -> logUnclaimed(event, reason)));
+                .apply(row)
+                .map(reason ->
+                        new Destinations.Kept(Failed.UNKNOWN_TYPE, reason, () -> logUnclaimed(row.event(), reason)));
     }
 
     private void logUnclaimed(OutboxEvent event, String reason) {

@@ -43,12 +43,12 @@ import org.eeoutbox.spi.Utf8;
  *       outbox.timestamp} describe a Kafka record. A binary key is in {@code outbox.key.base64}.
  *   <li>{@code outbox.raw.<n>} has a Kafka header that is binary, repeated or without a value: its name, a colon and Base64.
  *   <li>{@code outbox.method} names the method for the event. A version of the consumer without it leaves the copy to one
- *       that has it.
+ *       that has it, unless it is known that the copy has had no call and that the method is gone.
  *   <li>{@code outbox.taken-by} instead names another consumer that has received the event. The copy only preserves the
  *       order.
  *   <li>{@code outbox.unknown-to} instead lists the channel's consumers, if the event has no type or none of them matches
  *       it.
- *   <li>{@code outbox.failure} has a permanent failure, a wait or the mark of a diverted event, as a {@link RecordedFailure}.
+ *   <li>{@code outbox.failure} has a permanent failure, a wait or the mark of an event without a call, as a {@link RecordedFailure}.
  *   <li>{@code outbox.reprocess} and {@code outbox.row} mark an operator's request to reprocess an event.
  * </ul>
  *
@@ -71,8 +71,8 @@ public final class ParkedCopy {
     public static final String METHOD = ParkingChannel.METHOD;
 
     /**
-     * The value of {@link #METHOD} or {@link #TAKEN_BY} in a copy that a node has parked for another node's consumer. Once
-     * no node has a method for it, it is treated like a new event of its type, and so may wait for another release.
+     * The value of {@link #METHOD} or {@link #TAKEN_BY} in a copy that a node has parked for another node's consumer. If
+     * no node has a method for it before its first call, it is treated like a new event of its type.
      */
     public static final String FOR_OTHER_NODE = "*";
 

@@ -19,7 +19,7 @@ import org.eeoutbox.relay.engine.StackTrace;
  * Carries a permanent failure or a requested wait from an event to its parked copy. This is a stored format: the header
  * {@link ParkedCopy#FAILURE} has {@code permanent} or the milliseconds to wait, a blank, and the error. After a
  * permanent one, further lines have its stack trace without messages. The value {@code none} marks a diverted event, which has not had
- * its direct call.
+ * its direct call, and {@code untried} any other event that was parked without a call.
  *
  * <p>The copy cannot simply be stored as quarantined or waiting. That takes its shard's lock, which the relay holds during
  * calls that need the very threads that would wait for it. So the copy is stored as pending, and its first delivery reports the
@@ -31,6 +31,7 @@ public final class RecordedFailure {
     private static final int MAX_TRACE = 4_000;
     private static final String PERMANENT = "permanent";
     private static final String NONE = "none";
+    private static final String UNTRIED = "untried";
     private static final Pattern HEADER = Pattern.compile("(?s)(" + PERMANENT + "|[0-9]{1,9}) (.*)");
 
     /**
@@ -67,9 +68,23 @@ public final class RecordedFailure {
 
     /** Marks a copy as parked without a call, because its consumer was diverted. */
     public static OutboxMessage markDiverted(OutboxMessage copy) {
+        return mark(copy, NONE);
+    }
+
+    /** Marks a copy for a method as parked without a call, so that it can be skipped if that method is removed. */
+    public static OutboxMessage markUntried(OutboxMessage copy) {
+        return copy.headers().containsKey(ParkedCopy.METHOD) ? mark(copy, UNTRIED) : copy;
+    }
+
+    private static OutboxMessage mark(OutboxMessage copy, String value) {
         return hasRoomForTrace(copy)
-                ? copy.toBuilder().header(ParkedCopy.FAILURE, NONE).build()
+                ? copy.toBuilder().header(ParkedCopy.FAILURE, value).build()
                 : copy;
+    }
+
+    /** Whether a copy is known to have been parked without a call. Up to release 12, only a diverted event was marked. */
+    public static boolean isUntried(OutboxMessage copy) {
+        return isDiverted(copy) || UNTRIED.equals(copy.headers().get(ParkedCopy.FAILURE));
     }
 
     public static boolean isDiverted(OutboxMessage copy) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.internal.report.DescribedConsumer;
@@ -17,6 +18,7 @@ import org.eeoutbox.internal.report.NodeDirectory.TypeUse;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.OwnTopic;
+import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,21 @@ public final class OtherReleases {
                 .filter(each -> named(each.name(), toProcess).isEmpty())
                 .toList();
         return new ChannelNodes.Owed(toProcess, toKeepSequence, running.satisfied());
+    }
+
+    /** Whether another release of a consumer has had a method for an event since the given time. Reads the database. */
+    public boolean hadMethod(TypedConsumer consumer, EventMetadata event, Instant since) {
+        String type = event.type();
+        boolean tookType = uses.get().stream()
+                .anyMatch(use -> use.consumer().equals(consumer.name())
+                        && (use.type().equals(type) || use.type().equals(MissedEvents.ANY_TYPE))
+                        && since.isBefore(use.until().plus(TOLERANCE)));
+        // If this release takes other subtypes of that type, only the descriptions show who has taken this one.
+        boolean takesType = consumer.types().map(types -> types.contains(type)).orElse(true);
+        return tookType
+                && (!takesType
+                        || named(consumer.name(), described.get()).stream()
+                                .anyMatch(each -> each.takes(type, Subtypes.of(event))));
     }
 
     private static boolean covers(TypeUse use, EventMetadata event) {

@@ -206,8 +206,9 @@ class LocalDestinationTest {
 
     @Test
     void anEventThatNoConsumerKnowsIsKept() {
-        Destinations.Kept kept =
-                destination(supervision -> CallVerdict.DONE).whyKept(event).orElseThrow();
+        Destinations.Kept kept = destination(supervision -> CallVerdict.DONE)
+                .whyKept(new Copy(event, 0))
+                .orElseThrow();
 
         assertThat(kept.kind()).isEqualTo(Failed.UNKNOWN_TYPE);
         assertThat(kept.reason()).isEqualTo("unknown");

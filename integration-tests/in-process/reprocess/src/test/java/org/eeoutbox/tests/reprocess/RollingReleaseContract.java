@@ -2,28 +2,18 @@ package org.eeoutbox.tests.reprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.eclipse.microprofile.reactive.messaging.Incoming;
-import org.eeoutbox.AggregateId;
-import org.eeoutbox.Idempotent;
-import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.tests.reprocess.Deployed.Source;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,78 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Releases and rollbacks of consumers on the recommended defaults, without an operator's help. */
-abstract class RollingReleaseContract extends Releases {
-
-    private static final List<String> ORDERS = List.of("a", "b", "c");
-    private static final String GROUP = "mp.messaging.connector.smallrye-kafka.group.id";
-    private static final Duration GRACE = Duration.ofMinutes(1);
-
-    @Outboxed(aggregate = "order", type = "order.changed", channel = "orders")
-    public record Changed(@AggregateId String order, int step) {}
-
-    @Outboxed(aggregate = "order", type = "order.paid", channel = "orders")
-    public record Paid(@AggregateId String order, int step) {}
-
-    @ApplicationScoped
-    static class Ledger {
-        @Incoming("orders")
-        @Idempotent("ledger")
-        void on(Changed event) {
-            Shop.effect("ledger " + event.order() + " " + event.step());
-        }
-    }
-
-    @ApplicationScoped
-    static class LedgerOfPayments {
-        @Incoming("orders")
-        @Idempotent("ledger")
-        void on(Paid event) {
-            Shop.effect("ledger " + event.order() + " " + event.step());
-        }
-    }
-
-    @ApplicationScoped
-    static class FailingLedgerOfPayments {
-        @Incoming("orders")
-        @Idempotent("ledger")
-        void on(Paid event) {
-            throw new IllegalStateException("The canary has a bug.");
-        }
-    }
-
-    @ApplicationScoped
-    static class Journal {
-        @Incoming("orders")
-        @Idempotent("journal")
-        void on(Changed event) {
-            Shop.effect("journal " + event.order() + " " + event.step());
-        }
-    }
-
-    @ApplicationScoped
-    static class Mails {
-        @Incoming("orders")
-        @Idempotent("mailer")
-        void on(Changed event) {
-            Shop.effect("mailer " + event.order() + " " + event.step());
-        }
-    }
-
-    @ApplicationScoped
-    static class Prints {
-        @Incoming("orders")
-        void on(Changed event) {
-            Shop.effect("printer " + event.order() + " " + event.step());
-        }
-    }
-
-    private int steps;
-
-    @BeforeEach
-    void configure() {
-        steps = 0;
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
-    }
+abstract class RollingReleaseContract extends RollingReleases {
 
     @Tag("guard")
     @ParameterizedTest
@@ -319,29 +238,6 @@ abstract class RollingReleaseContract extends Releases {
         assertThat(unpublished()).hasSize(ORDERS.size());
     }
 
-    private Release startAs(String source, Class<?>... consumers) {
-        settings.put("outbox.source", source);
-        return start(consumers);
-    }
-
-    @Test
-    void theCopiesOfAFailingCanaryBlockNothingAfterItsRollback() throws SQLException {
-        Release old = start(Ledger.class);
-        Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
-        deliverOn(canary);
-        Deployed.eventually(() -> database.strings("SELECT id FROM outbox_waiting WHERE attempts > 0")
-                        .size()
-                == ORDERS.size());
-        stop(canary);
-
-        deliverOn(old);
-        old.check();
-        database.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP WHERE available_at IS NOT NULL");
-
-        assertSteps("ledger", 1, 3);
-        assertThat(logged("OUTBOX-369")).isNotEmpty();
-    }
-
     @Test
     void aNodeThatCannotKnowTheOthersKeepsSuchCopies() throws SQLException {
         settings.put("outbox.defaults", "4");
@@ -466,64 +362,5 @@ abstract class RollingReleaseContract extends Releases {
                 .singleElement()
                 .matches(gap -> gap.command().isPresent());
         assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
-    }
-
-    private void use(Source source) {
-        useBroker(source);
-        if (source != Source.LOCAL) {
-            settings.put(GROUP, "shop");
-        }
-    }
-
-    /** The node polls only once it is passed to {@link #deliverOn}. */
-    private Release start(Class<?>... consumers) {
-        Release release = deploy(Stream.concat(Stream.of(Changed.class, Paid.class), Stream.of(consumers))
-                .toArray(Class<?>[]::new));
-        release.node().report();
-        release.node().stopHeartbeats();
-        return release;
-    }
-
-    /** Lets each node in turn deliver a change and a payment of every order. The last one keeps polling. */
-    private void deliverOn(Release... nodes) {
-        for (Release release : nodes) {
-            Stream.of(nodes).forEach(each -> each.node().stopHeartbeats());
-            List<Object> events = new ArrayList<>();
-            ORDERS.forEach(order -> events.addAll(List.of(new Changed(order, steps + 1), new Paid(order, steps + 2))));
-            steps += 2;
-            release.fire(events);
-            release.node().startHeartbeats();
-            Deployed.eventually(() -> !unpublished().contains("orders"));
-        }
-    }
-
-    private List<String> unpublished() throws SQLException {
-        return database.strings("SELECT channel FROM outbox_event UNION ALL SELECT channel FROM outbox_waiting");
-    }
-
-    private void assertSteps(String consumer, Integer... expected) throws SQLException {
-        awaitDrained();
-        for (String order : ORDERS) {
-            assertThat(effectsOf(consumer + " " + order + " "))
-                    .as("%s of order %s", consumer, order)
-                    .map(Integer::valueOf)
-                    .containsExactly(expected);
-        }
-    }
-
-    private List<String> effectsOf(String prefix) throws SQLException {
-        return database.strings("SELECT name FROM effect WHERE name LIKE ? ORDER BY id", prefix + "%").stream()
-                .map(name -> name.substring(prefix.length()))
-                .toList();
-    }
-
-    private void assertNothingToDo(Release... nodes) {
-        for (Release each : nodes) {
-            each.node().startHeartbeats();
-            each.check();
-        }
-        assertThat(overview().rows()).allMatch(row -> row.status().state() == State.OK);
-        assertThat(inspection.consumerGaps()).isEmpty();
-        assertThat(logged("OUTBOX-386")).isEmpty();
     }
 }
