@@ -47,6 +47,14 @@ public interface MissedEvents {
      */
     record Delivered(Events events, Set<String> satisfied) {}
 
+    /**
+     * A period in which a consumer has not got some events.
+     *
+     * @param report what operators are shown
+     * @param mayBeRename whether the nodes without the consumer had another one instead, so that nothing may be missing
+     */
+    record Gap(ConsumerGap report, boolean mayBeRename) {}
+
     /** How a channel's events reach its consumers. */
     enum Transport {
         /** The relay delivers the events in process, without a broker. */
@@ -95,7 +103,7 @@ public interface MissedEvents {
      * @return the open gaps of all nodes
      * @throws org.eeoutbox.OutboxStoreException if the database fails
      */
-    List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered);
+    List<Gap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered);
 
     /**
      * Records that a node has stopped. No missed events are reported for its consumers until another node that has them

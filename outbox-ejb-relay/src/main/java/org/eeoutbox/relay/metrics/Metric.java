@@ -54,6 +54,12 @@ public enum Metric {
             "outbox.missed.events",
             "1 while consumers are known to have missed events of the channel",
             "channel"),
+    /** From the nodes' record of rolling releases. */
+    POSSIBLY_MISSED(
+            Kind.GAUGE,
+            "outbox.possibly.missed.events",
+            "1 while a consumer has missed events of the channel, unless it is another one renamed",
+            "channel"),
     /** Set by the adaptive throttle. */
     THROTTLE_LIMIT(
             Kind.GAUGE,

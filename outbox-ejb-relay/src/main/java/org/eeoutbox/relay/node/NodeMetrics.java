@@ -104,6 +104,8 @@ final class NodeMetrics {
                                 ? 1
                                 : 0,
                         name);
+                monitor.ifPresent(each ->
+                        metrics.meter.gauge(Metric.POSSIBLY_MISSED, () -> each.hasPossibleRename(name) ? 1 : 0, name));
             }
             metrics.exportStores(stores);
             delivery.ifPresent(metrics::exportCalls);

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.internal.report.DescribedConsumer;
@@ -21,7 +23,7 @@ import org.eeoutbox.relay.consumer.ConsumerChannel;
  * <p>A consumer that takes an event only on another node gets a copy, unless it may be another name for a consumer that
  * gets the event already. That is possible if the other node lacks the latter. A method that both have shows which
  * consumer was renamed. Without one it could be any, so none gets a copy, and OUTBOX-386 reports them instead.
- * Between different applications, only such a method shows a rename.
+ * Each application's releases are compared in that way. Between different applications, only such a method shows a rename.
  */
 public final class ChannelNodes {
 
@@ -49,8 +51,15 @@ public final class ChannelNodes {
         }
     }
 
-    /** The consumers of some other nodes. */
-    record Release(List<DescribedConsumer> consumers, boolean ofOtherApplication) {}
+    /**
+     * The consumers of some other nodes.
+     *
+     * @param application the name of theirs, or {@link #SAME_APPLICATION}
+     */
+    record Release(List<DescribedConsumer> consumers, String application) {}
+
+    /** Sorts before every name. */
+    static final String SAME_APPLICATION = "";
 
     private final List<DescribedConsumer> own;
     private final List<Release> releases;
@@ -84,6 +93,14 @@ public final class ChannelNodes {
                 .toList();
     }
 
+    /** The names of other applications' consumers. */
+    Stream<String> ofOtherApplications() {
+        return releases.stream()
+                .filter(each -> !each.application().equals(SAME_APPLICATION))
+                .flatMap(each -> each.consumers().stream())
+                .map(DescribedConsumer::name);
+    }
+
     /** Whether a consumer takes an event on another node, and not on this one. */
     public boolean takesOnlyElsewhere(String consumer, ConsumerChannel channel, Envelope event) {
         String type = typeOf(event, channel);
@@ -103,15 +120,20 @@ public final class ChannelNodes {
     public Owed owed(String type, List<String> subtypes) {
         List<DescribedConsumer> served = new ArrayList<>(taking(own, type, subtypes));
         List<DescribedConsumer> toProcess = new ArrayList<>();
+        Map<String, List<DescribedConsumer>> servedIn = new HashMap<>();
+        servedIn.put(SAME_APPLICATION, new ArrayList<>(served));
         Map<String, DescribedConsumer> uninterested = new TreeMap<>();
         releases.forEach(other -> other.consumers().forEach(each -> uninterested.putIfAbsent(each.name(), each)));
         // This application's releases come first, so that another one's consumers are never taken for renamed ones.
         for (Release other : releases.stream()
-                .sorted(Comparator.comparing(Release::ofOtherApplication))
+                .sorted(Comparator.comparing(Release::application))
                 .toList()) {
             List<DescribedConsumer> interested = taking(other.consumers(), type, subtypes);
             interested.forEach(each -> uninterested.remove(each.name()));
-            List<DescribedConsumer> added = notRenamed(without(interested, served), without(served, interested), other);
+            List<DescribedConsumer> inSame = servedIn.computeIfAbsent(other.application(), any -> new ArrayList<>());
+            List<DescribedConsumer> added =
+                    notRenamed(without(interested, served), without(served, interested), without(inSame, interested));
+            inSame.addAll(added);
             served.addAll(added);
             toProcess.addAll(added);
         }
@@ -129,8 +151,8 @@ public final class ChannelNodes {
     }
 
     private static List<DescribedConsumer> notRenamed(
-            List<DescribedConsumer> added, List<DescribedConsumer> removed, Release other) {
-        if (!other.ofOtherApplication() && !removed.stream().allMatch(each -> sharesMethod(each, added))) {
+            List<DescribedConsumer> added, List<DescribedConsumer> removed, List<DescribedConsumer> removedInSame) {
+        if (!removedInSame.stream().allMatch(each -> sharesMethod(each, added))) {
             return List.of();
         }
         return added.stream().filter(each -> !sharesMethod(each, removed)).toList();

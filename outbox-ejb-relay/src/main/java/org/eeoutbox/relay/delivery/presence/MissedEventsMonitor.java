@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,10 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.MissedEvents.Delivered;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
+import org.eeoutbox.internal.consumer.MissedEvents.Gap;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.LogMessage;
@@ -59,7 +62,7 @@ public final class MissedEventsMonitor {
     private volatile long startNanos = System.nanoTime();
     private final Map<Delivered, Long> delivered = new ConcurrentHashMap<>();
     private volatile boolean hasNewDeliveries;
-    private volatile List<ConsumerGap> gaps = List.of();
+    private volatile List<Gap> gaps = List.of();
     private volatile boolean working;
     private volatile boolean stopped;
 
@@ -93,7 +96,16 @@ public final class MissedEventsMonitor {
 
     /** Whether the last check has found a consumer of a channel that has missed events. */
     public boolean hasGap(String channel) {
-        return gaps.stream().anyMatch(gap -> gap.channel().equals(channel));
+        return gapsOf(channel).anyMatch(gap -> !gap.mayBeRename());
+    }
+
+    /** Whether the last check has found a consumer of a channel that has missed events, unless it is another one renamed. */
+    public boolean hasPossibleRename(String channel) {
+        return gapsOf(channel).anyMatch(Gap::mayBeRename);
+    }
+
+    private Stream<Gap> gapsOf(String channel) {
+        return gaps.stream().filter(gap -> gap.report().channel().equals(channel));
     }
 
     /** How long the next {@link #check} may wait. */
@@ -152,18 +164,29 @@ public final class MissedEventsMonitor {
             }
             if (started != null) {
                 hasNewDeliveries = false;
-                Map<Delivered, Long> untilNow = Map.copyOf(delivered);
+                Map<Delivered, Long> untilNow = new HashMap<>();
+                delivered.forEach((events, time) -> untilNow.merge(withOtherApplications(events), time, Math::max));
                 for (NodeDescription node = nodes.nextVanished(); node != null; node = nodes.nextVanished()) {
                     missedEvents().withdraw(interestsOf(node));
                 }
                 gaps = missedEvents().compare(own, started, untilNow);
-                gaps.forEach(this::log);
+                gaps.forEach(gap -> log(gap.report()));
             }
             working = started != null;
         } catch (RuntimeException e) {
             working = false;
             throw e;
         }
+    }
+
+    /**
+     * Another application gets a copy of each event under one of its names, so only its own nodes can tell a gap from a rename. A
+     * report from here would advise a catch-up that repeats the effects of the other name.
+     */
+    private Delivered withOtherApplications(Delivered events) {
+        Set<String> satisfied = new HashSet<>(events.satisfied());
+        nodes.runningOrStopping(events.events().channel()).ofOtherApplications().forEach(satisfied::add);
+        return new Delivered(events.events(), satisfied);
     }
 
     /** Names a killed node's rows, which would otherwise show its consumers as running for half an hour. */

@@ -1,20 +1,22 @@
 package org.eeoutbox.relay.delivery.presence;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
@@ -176,16 +178,31 @@ public final class OtherNodes {
                 .filter(node -> ids.contains(node.id()))
                 .toList();
         Map<String, ChannelNodes> channels = new HashMap<>();
-        shared.forEach((source, consumers) -> {
-            List<ChannelNodes.Release> releases = Stream.concat(newestFirst.stream(), stoppedElsewhere.stream())
-                    .map(node -> new ChannelNodes.Release(node.competingFor(source), node.isOtherApplicationThan(own)))
-                    .filter(other -> !other.consumers().isEmpty()
-                            && other.consumers().get(0).source().sharesCopies())
-                    .distinct()
-                    .toList();
-            channels.put(source.channel(), new ChannelNodes(consumers, releases));
-        });
+        shared.forEach((source, consumers) ->
+                channels.put(source.channel(), new ChannelNodes(consumers, releases(source, newestFirst))));
         return channels;
+    }
+
+    /** A stopped consumer counts only while no node of its application reads the channel, since such a node has replaced it. */
+    private List<ChannelNodes.Release> releases(DescribedConsumer.Source source, List<NodeDescription> nodes) {
+        Set<ChannelNodes.Release> releases = new LinkedHashSet<>();
+        for (NodeDescription node : nodes) {
+            releases.add(new ChannelNodes.Release(
+                    node.competingFor(source),
+                    node.isOtherApplicationThan(own) ? node.application() : ChannelNodes.SAME_APPLICATION));
+        }
+        Map<String, List<DescribedConsumer>> stopped = new TreeMap<>();
+        for (NodeDescription node : stoppedElsewhere) {
+            stopped.computeIfAbsent(node.application(), any -> new ArrayList<>())
+                    .addAll(node.competingFor(source));
+        }
+        releases.removeIf(each -> each.consumers().isEmpty());
+        releases.forEach(each -> stopped.remove(each.application()));
+        stopped.forEach((application, consumers) -> releases.add(new ChannelNodes.Release(consumers, application)));
+        return releases.stream()
+                .filter(each -> !each.consumers().isEmpty()
+                        && each.consumers().get(0).source().sharesCopies())
+                .toList();
     }
 
     /** Whether this node would know of any running node that shares a channel's copies with it. */

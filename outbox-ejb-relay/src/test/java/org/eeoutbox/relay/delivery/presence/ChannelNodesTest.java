@@ -71,7 +71,25 @@ class ChannelNodesTest {
     @ParameterizedTest
     @CsvSource({"mail:a, mail", "bill:a mail:a, mail"})
     void anotherApplicationsConsumerIsNoRename(String other, String copies) {
-        var nodes = new ChannelNodes(node("bill:a ship:a"), List.of(new ChannelNodes.Release(node(other), true)));
+        var nodes = new ChannelNodes(node("bill:a ship:a"), List.of(new ChannelNodes.Release(node(other), "/worker")));
+
+        assertThat(names(nodes.owed("a", List.of()).toProcess())).isEqualTo(copies);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/worker, /worker, pay:a, mail:a, pay",
+        "/worker, /worker, pay:a mail:a, mail:a, pay mail",
+        "/worker, /worker, pay:a, pay:a mail:a, pay mail",
+        "/mail, /worker, pay:a, mail:a, pay mail"
+    })
+    void aRenameIsRecognisedWithinEachApplication(
+            String first, String second, String ofFirst, String ofSecond, String copies) {
+        var nodes = new ChannelNodes(
+                node("bill:a"),
+                List.of(
+                        new ChannelNodes.Release(node(ofFirst), first),
+                        new ChannelNodes.Release(node(ofSecond), second)));
 
         assertThat(names(nodes.owed("a", List.of()).toProcess())).isEqualTo(copies);
     }
@@ -80,7 +98,7 @@ class ChannelNodesTest {
         return new ChannelNodes(
                 node(own),
                 Stream.of(others.split("; "))
-                        .map(other -> new ChannelNodes.Release(node(other), false))
+                        .map(other -> new ChannelNodes.Release(node(other), ChannelNodes.SAME_APPLICATION))
                         .toList());
     }
 

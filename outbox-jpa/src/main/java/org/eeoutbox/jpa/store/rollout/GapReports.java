@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.eeoutbox.internal.consumer.MissedEvents;
+import org.eeoutbox.internal.consumer.MissedEvents.Gap;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.operations.ConsumerGap;
 
@@ -32,14 +33,14 @@ final class GapReports {
     private GapReports() {}
 
     /** The rows must include all those of each consumer that has a gap. */
-    static List<ConsumerGap> of(List<RolloutRow> rows) {
+    static List<Gap> of(List<RolloutRow> rows) {
         Map<List<String>, List<RolloutRow>> byConsumer = new LinkedHashMap<>();
         for (RolloutRow row : rows) {
             byConsumer
                     .computeIfAbsent(List.of(row.events().channel(), row.consumer()), key -> new ArrayList<>())
                     .add(row);
         }
-        List<ConsumerGap> gaps = new ArrayList<>();
+        List<Gap> gaps = new ArrayList<>();
         for (List<RolloutRow> all : byConsumer.values()) {
             List<RolloutRow> deliverable = new ArrayList<>();
             for (RolloutRow row : all) {
@@ -56,7 +57,7 @@ final class GapReports {
         return List.copyOf(gaps);
     }
 
-    private static ConsumerGap gap(List<RolloutRow> missed, List<RolloutRow> all) {
+    private static Gap gap(List<RolloutRow> missed, List<RolloutRow> all) {
         RolloutRow newest = Collections.max(missed, Comparator.comparing(RolloutRow::startedAt));
         String channel = newest.events().channel();
         Instant from =
@@ -76,7 +77,11 @@ final class GapReports {
             command = Optional.of(command(newest, allTypes ? List.of() : types, from, until));
         }
         Optional<String> type = types.size() == 1 ? Optional.of(types.get(0)) : Optional.empty();
-        return new ConsumerGap(channel, newest.consumer(), type, from, until, facts + advice(newest), command);
+        String explanation =
+                facts + advice(newest, seconds(until.plus(RolloutRow.REPORTED).plusSeconds(1)));
+        return new Gap(
+                new ConsumerGap(channel, newest.consumer(), type, from, until, explanation, command),
+                newest.replaces() != null);
     }
 
     /** Whether another consumer may have processed a row's events since the given time, as before a renaming. */
@@ -85,12 +90,16 @@ final class GapReports {
                 && (row.replaces() != null || row.expectedFrom().isAfter(from));
     }
 
-    private static String advice(RolloutRow row) {
-        if (row.replaces() == null) {
-            return row.remedy().advice;
+    /** Only a command records that the events were delivered, so any other report lasts for its whole time. */
+    private static String advice(RolloutRow row, Instant end) {
+        if (row.hasCommand()) {
+            return "This report and its alert end with the catch-up, or else at " + end + ". " + row.remedy().advice;
         }
-        return "Those nodes had the consumer '" + row.replaces()
-                + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
+        String advice = row.replaces() == null
+                ? row.remedy().advice
+                : "Those nodes had the consumer '" + row.replaces()
+                        + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
+        return advice + " This report and its alert end at " + end + ", also if you deliver the events before then.";
     }
 
     private static String command(RolloutRow row, List<String> types, Instant from, Instant until) {

@@ -17,7 +17,6 @@ import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.SchemaFeature;
-import org.eeoutbox.operations.ConsumerGap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +111,7 @@ public record JdbcMissedEvents(
     }
 
     @Override
-    public List<ConsumerGap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered) {
+    public List<Gap> compare(List<Interest> own, Instant started, Map<Delivered, Long> delivered) {
         List<RolloutRow> rows =
                 runner.read("The node could not compare its consumers", sql -> new RolloutTable(sql).recent(started));
         if (rows.stream()
@@ -137,7 +136,7 @@ public record JdbcMissedEvents(
         });
     }
 
-    private static List<ConsumerGap> record(
+    private static List<Gap> record(
             Sql sql, List<RolloutRow> rows, List<Interest> own, Instant started, Map<Delivered, Long> delivered)
             throws SQLException {
         RolloutTable table = new RolloutTable(sql);

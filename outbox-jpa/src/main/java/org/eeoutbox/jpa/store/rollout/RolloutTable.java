@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.MissedEvents.Events;
+import org.eeoutbox.internal.consumer.MissedEvents.Gap;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -28,10 +29,10 @@ public record RolloutTable(Sql sql) {
      * may not read it.
      */
     public List<ConsumerGap> gaps() throws SQLException {
-        return ifUsable(any -> reported(), List.of());
+        return ifUsable(any -> reported().stream().map(Gap::report).toList(), List.of());
     }
 
-    List<ConsumerGap> reported() throws SQLException {
+    List<Gap> reported() throws SQLException {
         return GapReports.of(
                 select("consumer IN (SELECT consumer FROM outbox_rollout WHERE missed_until IS NOT NULL)"));
     }
@@ -154,16 +155,18 @@ public record RolloutTable(Sql sql) {
         return select("seen_at > ?", started.minus(RolloutRow.REPORTED));
     }
 
-    int missed(RolloutRow row, Instant until, @Nullable String replaces) throws SQLException {
-        return sql.update(
-                "UPDATE outbox_rollout SET missed_until = ?, replaces = COALESCE(?, replaces)" + KEY
-                        + " AND COALESCE(missed_until, expected_from) < ?",
-                until,
-                replaces,
-                row.events().channel(),
-                row.consumer(),
-                row.events().type(),
-                until);
+    /** Extends a row's gap. A possible rename is noted also if another node has recorded a later delivery. */
+    void missed(RolloutRow row, Instant until, @Nullable String replaces) throws SQLException {
+        Fragment key = Fragment.of(
+                KEY, row.events().channel(), row.consumer(), row.events().type());
+        sql.update(Fragment.of("UPDATE outbox_rollout SET missed_until = ?", until)
+                .append(key)
+                .append(" AND COALESCE(missed_until, expected_from) < ?", until));
+        if (replaces != null && !replaces.equals(row.replaces())) {
+            sql.update(Fragment.of("UPDATE outbox_rollout SET replaces = ?", replaces)
+                    .append(key)
+                    .append(" AND expected_from < ?", until));
+        }
     }
 
     private List<RolloutRow> select(String condition, Object... parameters) throws SQLException {

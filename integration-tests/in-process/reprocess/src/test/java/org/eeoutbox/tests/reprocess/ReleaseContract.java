@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -419,6 +420,31 @@ abstract class ReleaseContract extends Releases {
 
         assertThat(gap.explanation()).contains("'billing' instead");
         assertThat(gap.command()).isEmpty();
+    }
+
+    @Test
+    void aPossibleRenameWarnsInsteadOfPaging() throws SQLException {
+        Release old = deploy(Placed.class, Billing.class);
+
+        gapsBeside(old, Placed.class, Mailer.class);
+
+        assertThat(old.gauge("outbox.missed.events")).isZero();
+        assertThat(old.gauge("outbox.possibly.missed.events")).isEqualTo(1);
+    }
+
+    @Test
+    void aGapWithoutACommandPagesUntilTheTimeThatItNames() throws SQLException {
+        useBroker(Source.CONNECTOR);
+        Release old = deploy(Billing.class);
+        deploy(Billing.class, Mailer.class);
+        Deployed.eventually(old.receive(UUID.randomUUID())::isDone);
+        old.check();
+        ConsumerGap gap = inspection.consumerGaps().get(0);
+        Instant end = gap.until().plus(Duration.ofDays(1)).plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+
+        assertThat(gap.explanation()).contains("This report and its alert end at " + end);
+        assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
+        assertThat(old.gauge("outbox.possibly.missed.events")).isZero();
     }
 
     @ParameterizedTest
