@@ -249,7 +249,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "5 events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
+              summary: "5 events are overdue on channels that no relay has, or are parked for a consumer that no node runs. 'outboxctl status' names them."
               runbook_url: "docs/operations/runbook.md#backlog"
       - {eval_time: 22m, alertname: OutboxChannelHasNoRelay}
   - name: a stopped consumer is reported with its calls and the node to restart, unless it is paused
@@ -285,7 +285,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, channel: orders@billing}
             exp_annotations:
-              summary: "orders@billing has events that keep failing, and are still retried. 'outboxctl find' names them."
+              summary: "orders@billing has events that keep failing, or that no running node takes. 'outboxctl status' says which."
               runbook_url: "docs/operations/runbook.md#poison-event"
       - {eval_time: 31m, alertname: OutboxEventKeepsFailing}
   - name: one of two WARs stops, and is reported until it runs again, also after a day
@@ -349,9 +349,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, channel: orders}
             exp_annotations:
-              summary: "Consumers have missed events of orders. 'outboxctl status' says why, and how to deliver them."
+              summary: "Consumers have missed events of orders. 'outboxctl status' says why, and how to deliver them. After a release this alert ends with the catch-up, or a day after the last missed event."
               runbook_url: "docs/operations/runbook.md#events-were-missed"
       - {eval_time: 8m, alertname: OutboxEventsWereMissed}
+  - name: a possible rename warns, and pages nobody
+    interval: 1m
+    input_series:
+      - {series: 'outbox_missed_events{channel="orders", instance="a"}', values: '0x9'}
+      - {series: 'outbox_possibly_missed_events{channel="orders", instance="a"}', values: '0 1x5 0x3'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: OutboxEventsMayBeMissed}
+      - {eval_time: 4m, alertname: OutboxEventsWereMissed}
+      - eval_time: 4m
+        alertname: OutboxEventsMayBeMissed
+        exp_alerts:
+          - exp_labels: {severity: warning, channel: orders}
+            exp_annotations:
+              summary: "A new consumer has missed events of orders, unless it is an old one renamed. 'outboxctl status' names both, and says when this alert ends."
+              runbook_url: "docs/operations/runbook.md#events-were-missed"
+      - {eval_time: 8m, alertname: OutboxEventsMayBeMissed}
   - name: different destinations are reported if they outlast a rolling move, until the wrong node stops
     interval: 1m
     input_series:

@@ -46,7 +46,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} events are overdue on channels that no relay has, as after a rename. OUTBOX-387 names the channels."
+          summary: "{{ $value }} events are overdue on channels that no relay has, or are parked for a consumer that no node runs. 'outboxctl status' names them."
           runbook_url: "docs/operations/runbook.md#backlog"
       # From outbox.defaults=3 on, a poison event is retried for a day before it is quarantined.
       - alert: OutboxEventKeepsFailing
@@ -54,7 +54,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.channel }} has events that keep failing, and are still retried. 'outboxctl find' names them."
+          summary: "{{ $labels.channel }} has events that keep failing, or that no running node takes. 'outboxctl status' says which."
           runbook_url: "docs/operations/runbook.md#poison-event"
       - alert: OutboxEventInQuarantine
         expr: max by (channel) (outbox_quarantine) > 0
@@ -185,14 +185,22 @@ groups:
         annotations:
           summary: "Nodes publish {{ $labels.channel }} to different destinations. 'outboxctl nodes' names them."
           runbook_url: "docs/operations/runbook.md#nodes-publish-to-different-destinations"
-      # A node usually finds a loss as it starts, so the counter's first sample may be above 0 and show no increase.
       - alert: OutboxEventsWereMissed
         expr: max by (channel) (outbox_missed_events) > 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "Consumers have missed events of {{ $labels.channel }}. 'outboxctl status' says why, and how to deliver them."
+          summary: "Consumers have missed events of {{ $labels.channel }}. 'outboxctl status' says why, and how to deliver them. After a release this alert ends with the catch-up, or a day after the last missed event."
           runbook_url: "docs/operations/runbook.md#events-were-missed"
+      # A release has removed one consumer and added another. Nothing is missing if that was a rename.
+      - alert: OutboxEventsMayBeMissed
+        expr: max by (channel) (outbox_possibly_missed_events) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A new consumer has missed events of {{ $labels.channel }}, unless it is an old one renamed. 'outboxctl status' names both, and says when this alert ends."
+          runbook_url: "docs/operations/runbook.md#events-were-missed"
+      # A node usually finds a loss as it starts, so the counter's first sample may be above 0 and show no increase.
       - alert: OutboxConsumerLostRecords
         expr: >
           sum by (channel) (

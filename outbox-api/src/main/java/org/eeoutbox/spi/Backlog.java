@@ -34,7 +34,8 @@ public interface Backlog {
     }
 
     /**
-     * Counts the events that have used five attempts or more, and are still being retried. It examines a limited number of rows.
+     * Counts the events that have used five attempts or more, and are still being retried, and those that no running node
+     * takes. It examines a limited number of rows.
      *
      * @param channels the channels to look at
      * @return the count of each channel that has such events; by default none

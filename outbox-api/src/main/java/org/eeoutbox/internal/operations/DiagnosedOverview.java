@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param at when it was read, by the database's clock
  * @param rows by name
  * @param nodes those that run first; none before schema version 9
+ * @param notices what may need attention, although it changes no row's state
  */
-public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> nodes) {
+public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> nodes, List<String> notices) {
 
     /** Implemented by the outbox's own {@link OutboxInspection}. */
     public interface Source {
@@ -93,6 +94,7 @@ public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> no
                                 List.of(),
                                 null))
                         .toList(),
+                List.of(),
                 List.of());
     }
 

@@ -60,6 +60,7 @@ final class StatusCommand extends BaseCommand {
                     .add("channels", channels)
                     .add("pausedConsumers", paused)
                     .add("consumerGaps", gaps.json())
+                    .add("notices", Json.createArrayBuilder(overview.notices()))
                     .build());
             return 0;
         }
@@ -88,6 +89,7 @@ final class StatusCommand extends BaseCommand {
         }
         pauses.forEach(pause -> out().println(Texts.cell(describe(pause), Integer.MAX_VALUE)));
         gaps.print(out());
+        overview.notices().forEach(notice -> out().println(Texts.cell(notice, Integer.MAX_VALUE)));
         return 0;
     }
 

@@ -64,7 +64,8 @@ record ChannelWaits(
         if (byKind.isEmpty()) {
             return NONE;
         }
-        Fragment repeated = Fragment.of(" AND attempts >= ?", RepeatedFailures.ATTEMPTS);
+        Fragment repeated =
+                Fragment.of(" AND attempts >= ? AND error_kind <> ?", RepeatedFailures.ATTEMPTS, Failed.UNKNOWN_TYPE);
         return new ChannelWaits(
                 byKind,
                 events(sql, rows, repeated, "attempts DESC").orElse(null),

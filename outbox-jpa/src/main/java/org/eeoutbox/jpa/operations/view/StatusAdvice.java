@@ -144,11 +144,14 @@ record StatusAdvice(
 
     String notRunning() {
         ReportedNode last = requireNonNull(row.reported().missing()).node();
-        return last.stopped()
-                ? "No node runs this consumer: the last one, " + last.report().name() + ", stopped " + sinceReport(last)
-                        + " ago. Start its application, or forget a removed consumer."
-                : "Its last node, " + last.report().name() + ", has been silent for " + sinceReport(last)
-                        + ". If that still runs, check its pool and its log. Otherwise start it.";
+        if (last.stopped()) {
+            return "No node runs this consumer: the last one, " + last.report().name() + ", stopped "
+                    + sinceReport(last) + " ago. Start its application, or forget a removed consumer.";
+        }
+        return "Its last node, " + last.report().name() + ", has been silent for " + sinceReport(last)
+                + (last.mayBeRetired(row.own().now())
+                        ? ". Start or repair its application, or forget a removed consumer."
+                        : ". If that still runs, check its pool and its log. Otherwise start it.");
     }
 
     private String sinceReport(ReportedNode node) {
@@ -219,6 +222,10 @@ record StatusAdvice(
 
     String unknownType() {
         String name = ReleasedSentences.unknownClass(events().failure().error()).orElse(null);
+        if (name == null && row.parkedFor().isPresent()) {
+            return "No running node has this consumer's method for " + counted() + ", such as '"
+                    + events().example().type() + "'. Deploy that method, or discard " + them() + ".";
+        }
         if (name == null) {
             return "No running deployment knows the type of " + counted() + ", such as '"
                     + events().example().type() + "'. Deploy its consumer, or discard " + them() + ".";

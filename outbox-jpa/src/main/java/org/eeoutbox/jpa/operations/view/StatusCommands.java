@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Suggestion;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
@@ -53,14 +54,17 @@ record StatusCommands(
         return commands;
     }
 
-    /** A silent node may still run. */
+    /** Other applications keep parking until they next read the reports, so the discard selects by the time at which it is run. */
     List<Suggestion> forget() {
-        if (!requireNonNull(row.reported().missing()).node().stopped()) {
+        if (!requireNonNull(row.reported().missing())
+                .node()
+                .mayBeRetired(row.own().now())) {
             return List.of();
         }
         Suggestion forget = preview("if it was removed", "forget " + subject(), "removed on purpose");
         boolean hasEvents = row.own().oldest() != null || row.own().holdsEventsBack();
-        return hasEvents ? List.of(forget, discard("then, for its parked events", "")) : List.of(forget);
+        String when = LogText.of(Liveness.NODE_RENEWAL.multipliedBy(2)) + " later, for its parked events";
+        return hasEvents ? List.of(forget, discard(when, "", "now")) : List.of(forget);
     }
 
     List<Suggestion> discardAll() {
@@ -71,7 +75,9 @@ record StatusCommands(
     List<Suggestion> discardType() {
         Events unknown = requireNonNull(events);
         if (ReleasedSentences.unknownClass(unknown.failure().error()).isPresent()) {
-            return show();
+            return List.of(
+                    showEvent(),
+                    preview("if no release will take this event", "discard " + event(), "removed on purpose"));
         }
         String type = ShellWord.of(unknown.example().type());
         return List.of(showEvent(), discard("if no release will take that type", " --type=" + type));
@@ -97,10 +103,13 @@ record StatusCommands(
     }
 
     private Suggestion discard(String when, String filters) {
+        return discard(when, filters, row.own().now().toString());
+    }
+
+    private Suggestion discard(String when, String filters, String until) {
         return preview(
                 when,
-                "discard --channel " + subject() + filters + " --include-unpublished --until "
-                        + row.own().now(),
+                "discard --channel " + subject() + filters + " --include-unpublished --until " + until,
                 "removed on purpose");
     }
 

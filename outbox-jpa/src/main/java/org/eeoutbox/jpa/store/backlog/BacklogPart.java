@@ -13,6 +13,7 @@ import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +85,15 @@ record BacklogPart(Kind kind, String channel, int shard) {
     }
 
     /**
-     * Builds the query that counts a shard's repeatedly failing events. No index covers the attempts, so only the
+     * Builds the query that counts a shard's events that fail repeatedly, or that no node takes. No index covers the attempts, so only the
      * events that are due next are examined.
      */
     private Fragment failing(Syntax syntax) {
-        String dueNext = "SELECT channel, attempts" + byTime("IS NOT NULL") + syntax.limit(COUNTED_OF_SHARD);
+        String dueNext =
+                "SELECT channel, attempts, error_kind" + byTime("IS NOT NULL") + syntax.limit(COUNTED_OF_SHARD);
         return Fragment.of(
                 "SELECT channel, COUNT(*) FROM (" + dueNext + ") n WHERE attempts >= " + RepeatedFailures.ATTEMPTS
-                        + " GROUP BY channel",
+                        + " OR error_kind = '" + Failed.UNKNOWN_TYPE + "' GROUP BY channel",
                 channel);
     }
 

@@ -124,6 +124,10 @@ public final class NodeReports {
                 .max(Comparator.comparing(ReportedNode::seenAt));
     }
 
+    public List<MixedConsumers> mixedConsumers() {
+        return MixedConsumers.among(running(), descriptions, now);
+    }
+
     /** The own channels of all reported consumers. */
     public Set<String> consumers() {
         return Collections.unmodifiableSet(consumers.keySet());

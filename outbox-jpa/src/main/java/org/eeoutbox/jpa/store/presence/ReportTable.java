@@ -130,8 +130,7 @@ public record ReportTable(Sql sql) {
     }
 
     /** Removes the reports of nodes that are long gone, except for the destinations that show a {@link WrongDestination}. */
-    void removeObsolete() throws SQLException {
-        NodeReports reports = read();
+    void removeObsolete(NodeReports reports) throws SQLException {
         List<UUID> obsolete = new ArrayList<>(reports.obsolete());
         for (WrongDestination wrong : reports.wrongDestinations()) {
             List<UUID> evidence = Stream.of(wrong.node(), wrong.predecessor())

@@ -27,7 +27,8 @@ import org.eeoutbox.spi.Backlog;
 /**
  * Finds the channels whose events are overdue because no relay has them, as after a rename. A relay renews its channels' rows in
  * outbox_served however far behind it is. Older relays and tables have no such rows, so a channel without one counts only if its oldest
- * event has not moved since the last check. Parked events have their own warning. Thread-safe.
+ * event has not moved since the last check. The parked events of a consumer that no relay has count too, also in quarantine, since no
+ * other gauge shows them. They have their own log message. Thread-safe.
  */
 public final class UnservedChannels {
     private static final LogMessage UNSERVED = () -> new LogMessage.Definition(
@@ -70,9 +71,7 @@ public final class UnservedChannels {
                 FAILURE,
                 sql -> sql.strings("SELECT channel FROM outbox_channel WHERE paused_since IS NULL AND "
                         + Publisher.RELAY.condition())));
-        others.removeIf(name -> served.contains(name)
-                || valid.getOrDefault(name, false)
-                || ParkingChannel.parse(name).isPresent());
+        others.removeIf(name -> served.contains(name) || valid.getOrDefault(name, false));
         return count(others, valid.keySet());
     }
 
@@ -81,6 +80,10 @@ public final class UnservedChannels {
         long events = 0;
         for (Map.Entry<String, Backlog.Standing> each : backlog.read(channels).entrySet()) {
             String channel = each.getKey();
+            boolean parked = ParkingChannel.parse(channel).isPresent();
+            if (parked && withRow.contains(channel)) {
+                events += each.getValue().quarantined();
+            }
             Duration age = each.getValue().oldestAge().orElse(Duration.ZERO);
             if (age.compareTo(OVERDUE) <= 0) {
                 continue;
@@ -90,7 +93,7 @@ public final class UnservedChannels {
             Long before = dueSince.get(channel);
             if (withRow.contains(channel) || (before != null && since - before < TOLERANCE.toNanos())) {
                 events += each.getValue().pending();
-                if (logged.add(channel)) {
+                if (!parked && logged.add(channel)) {
                     UNSERVED.log(channel, store, LogText.count(each.getValue().pending(), "event"), age);
                 }
             }
