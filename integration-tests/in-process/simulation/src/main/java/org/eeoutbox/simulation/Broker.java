@@ -158,6 +158,18 @@ final class Broker {
         deliver();
     }
 
+    /** Gives all partitions to one node. */
+    void assignTo(String node) {
+        synchronized (this) {
+            Member owner = members.stream()
+                    .filter(member -> member.node.equals(node))
+                    .findFirst()
+                    .orElseThrow();
+            partitions.forEach(partition -> partition.assign(owner));
+        }
+        deliver();
+    }
+
     /** Continues on a new topic of the same name, which has the uncommitted records from offset 0. */
     void recreate() {
         synchronized (this) {

@@ -4,49 +4,55 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Link;
 import org.eeoutbox.simulation.oracle.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a {@link ReleaseRun}, from its start to its stop or its kill. Thread-safe. */
+/** One node of a {@link ReleaseShop}, from its start to its stop or its kill. Thread-safe. */
 final class ReleaseNode {
 
     private static final ThreadLocal<@Nullable ReleaseNode> CURRENT = new ThreadLocal<>();
 
     final String name;
-    final Set<ReleasedMethod> methods;
+    final Application application;
     private final ReleaseShop shop;
-    private final Application application;
+    private final BiConsumer<Consumer, String> calls;
     private final Link link = new Link();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final org.eeoutbox.relay.node.Node node;
 
-    /** Starts a node of the shop, or of the worker, which is another application on the same tables. */
-    ReleaseNode(String name, Set<ReleasedMethod> methods, ReleaseShop shop, boolean worker) {
+    /** Starts a node. {@code calls} does the work of its consumers, given the payload. */
+    ReleaseNode(
+            String name,
+            Application application,
+            ReleaseShop shop,
+            BiConsumer<Consumer, String> calls,
+            LongSupplier nanoClock) {
         this.name = name;
-        this.methods = methods;
+        this.application = application;
         this.shop = shop;
-        application = shop.application(methods, worker);
+        this.calls = calls;
         node = new SimulatedHost(
                         application,
                         shop.site.source(),
                         this::newThread,
                         UnaryOperator.identity(),
-                        System::nanoTime,
-                        System::nanoTime,
+                        nanoClock,
+                        nanoClock,
                         SimulatedHost.SHORT_LEASE)
                 .start();
         if (!shop.local) {
             node.delivery().orElseThrow().subscribe(Settings.CHANNEL, shop.broker.join(name), message -> null);
         }
         node.startConsumers();
-        runOnOwnThread(node::report);
+        report();
     }
 
     static ReleaseNode current() {
@@ -58,11 +64,15 @@ final class ReleaseNode {
     }
 
     void call(Consumer consumer, String payload) {
-        shop.call(name, consumer, payload);
+        calls.accept(consumer, payload);
     }
 
     void tick() {
         runOnOwnThread(node::tick);
+    }
+
+    void report() {
+        runOnOwnThread(node::report);
     }
 
     void stop(Duration grace) {
@@ -79,6 +89,13 @@ final class ReleaseNode {
 
     boolean hasThreads() {
         return threads.stream().anyMatch(Thread::isAlive);
+    }
+
+    /** Whether each of its threads waits or has ended. */
+    boolean isIdle() {
+        return threads.stream()
+                .map(Thread::getState)
+                .noneMatch(state -> state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED);
     }
 
     private void runOnOwnThread(Runnable work) {

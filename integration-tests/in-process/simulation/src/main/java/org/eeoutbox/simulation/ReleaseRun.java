@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class ReleaseRun {
     private final Dice plan;
     private final Dice load;
     private final Dice polls;
-    private final List<ReleaseNode> started = new ArrayList<>();
+    private final Map<ReleaseNode, Set<ReleasedMethod>> started = new HashMap<>();
     private final List<ReleaseNode> running = new ArrayList<>();
 
     /** The killed nodes that still count as running. */
@@ -71,7 +72,7 @@ final class ReleaseRun {
             live().forEach(node -> node.stop(Duration.ZERO));
             worker = null;
             running.clear();
-            await("the nodes' threads to end", () -> started.stream().noneMatch(ReleaseNode::hasThreads));
+            await("the nodes' threads to end", () -> started.keySet().stream().noneMatch(ReleaseNode::hasThreads));
         }
         return violations.stream()
                 .findFirst()
@@ -107,7 +108,7 @@ final class ReleaseRun {
     private void replace(int nodes, Set<ReleasedMethod> from, Set<ReleasedMethod> to) {
         for (int left = nodes; left > 0 && violations.isEmpty(); left--) {
             ReleaseNode old = running.stream()
-                    .filter(node -> node.methods.equals(from))
+                    .filter(node -> methodsOf(node).equals(from))
                     .findFirst()
                     .orElseThrow();
             if (plan.chance(0.5)) {
@@ -121,7 +122,7 @@ final class ReleaseRun {
                 // Its methods must miss nothing, even if no other node has them.
                 ReleaseNode victim = plan.among(running).orElseThrow();
                 kill(victim);
-                start(victim.methods);
+                start(methodsOf(victim));
             }
         }
     }
@@ -130,8 +131,8 @@ final class ReleaseRun {
         String name = "n" + (started.size() + 1);
         shop.history.note(name + " starts with " + methods);
         produceAndPoll();
-        ReleaseNode node = new ReleaseNode(name, methods, shop, /* worker= */ false);
-        started.add(node);
+        ReleaseNode node = shop.start(name, methods, /* worker= */ false);
+        started.put(node, methods);
         running.add(node);
         shop.history.note(name + " has started");
         methods.forEach(method -> runsSince.putIfAbsent(method, shop.produced().size()));
@@ -155,11 +156,16 @@ final class ReleaseRun {
             }
         } else if (hasWorker) {
             String name = "w" + (started.size() + 1);
-            worker = new ReleaseNode(name, EnumSet.of(ReleasedMethod.MAILER), shop, /* worker= */ true);
-            started.add(worker);
+            Set<ReleasedMethod> methods = EnumSet.of(ReleasedMethod.MAILER);
+            worker = shop.start(name, methods, /* worker= */ true);
+            started.put(worker, methods);
             shop.history.note(name + " has started");
             runsSince.putIfAbsent(ReleasedMethod.MAILER, shop.produced().size());
         }
+    }
+
+    private Set<ReleasedMethod> methodsOf(ReleaseNode node) {
+        return requireNonNull(started.get(node));
     }
 
     private List<ReleaseNode> live() {
@@ -168,8 +174,8 @@ final class ReleaseRun {
 
     /** Stops or kills a node for good. The methods that end with it must get the events that have been acked until now. */
     private void retire(ReleaseNode node) {
-        Set<ReleasedMethod> ending = EnumSet.copyOf(node.methods);
-        running.stream().filter(other -> !other.equals(node)).forEach(other -> ending.removeAll(other.methods));
+        Set<ReleasedMethod> ending = EnumSet.copyOf(methodsOf(node));
+        running.stream().filter(other -> !other.equals(node)).forEach(other -> ending.removeAll(methodsOf(other)));
         if (!ending.isEmpty()) {
             killed.forEach(each -> shop.tables.expireNode(each.id()));
             killed.clear();

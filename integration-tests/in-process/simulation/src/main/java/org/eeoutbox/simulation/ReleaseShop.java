@@ -19,7 +19,7 @@ import org.eeoutbox.simulation.oracle.History;
 import org.eeoutbox.simulation.oracle.Row;
 import org.eeoutbox.simulation.oracle.Step;
 
-/** The application of a {@link ReleaseRun}: its settings, its events and their effects. Only the run's thread produces events. */
+/** An application that gets releases: its settings, its events and their effects. Only the run's thread produces events. */
 final class ReleaseShop {
 
     final History history = new History();
@@ -34,12 +34,16 @@ final class ReleaseShop {
     private final Map<String, Long> sequences = new HashMap<>();
     private final Set<String> called = ConcurrentHashMap.newKeySet();
 
+    /** Creates the shop of a seed. */
     ReleaseShop(long seed, Site site) {
+        this(seed, site, seed / Deployments.SEEDS_EACH % 2 == 0);
+    }
+
+    ReleaseShop(long seed, Site site, boolean local) {
         this.seed = seed;
         this.site = site;
-        long deployment = seed / Deployments.SEEDS_EACH;
-        local = deployment % 2 == 0;
-        batchSize = deployment % 4 < 2 ? 1 : 10;
+        this.local = local;
+        batchSize = seed / Deployments.SEEDS_EACH % 4 < 2 ? 1 : 10;
         Dice dice = new Dice(seed, "shop");
         failureRate = dice.of(0.0, 0.05);
         tables = new Tables(site.source(), history);
@@ -47,14 +51,28 @@ final class ReleaseShop {
                 history, new Broker.Connector(/* hasOffsets= */ true, dice.chance(0.7), /* nackStops= */ false));
     }
 
-    Application application(Set<ReleasedMethod> methods, boolean worker) {
+    /** Starts a node of the shop, or of the worker, which is another application on the same tables. */
+    ReleaseNode start(String name, Set<ReleasedMethod> methods, boolean worker) {
+        Map<String, String> settings = Map.of(
+                "outbox.source",
+                worker ? "/worker" : "/shop",
+                "outbox.attempts.min-delay",
+                "2ms",
+                "outbox.attempts.max-delay",
+                "40ms",
+                Settings.CONSUMER + "batch-size",
+                Integer.toString(batchSize));
+        Application application = application(
+                methods.stream().<Class<?>>map(method -> method.bean).toList(), settings);
+        return new ReleaseNode(
+                name, application, this, (consumer, payload) -> call(name, consumer, payload), System::nanoTime);
+    }
+
+    /** Deploys some beans on the shop's channel, unless they are deployed with these settings. */
+    Application application(List<Class<?>> own, Map<String, String> settings) {
         Map<String, String> config = new HashMap<>(Settings.COMMON);
-        config.put("outbox.source", worker ? "/worker" : "/shop");
-        config.put("outbox.attempts.min-delay", "2ms");
-        config.put("outbox.attempts.max-delay", "40ms");
-        config.put(Settings.CONSUMER + "batch-size", Integer.toString(batchSize));
-        List<Class<?>> beans = new ArrayList<>();
-        methods.forEach(method -> beans.add(method.bean));
+        config.putAll(settings);
+        List<Class<?>> beans = new ArrayList<>(own);
         if (local) {
             config.put("outbox.channels", Settings.CHANNEL);
             beans.add(Beans.FiresRefunds.class);
@@ -118,7 +136,7 @@ final class ReleaseShop {
     }
 
     /** Stores an effect. A consumer's first call with an event may fail instead. */
-    void call(String node, Consumer consumer, String payload) {
+    private void call(String node, Consumer consumer, String payload) {
         Event event = tables.event(payload);
         Step step = history.step(Step.Kind.CALL)
                 .on(node)

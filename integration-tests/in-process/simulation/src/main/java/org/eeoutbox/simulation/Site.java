@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Database;
@@ -71,6 +72,11 @@ final class Site implements AutoCloseable {
     OutboxOperations operations() {
         return producer.call(
                 () -> producer.beans().select(OperationsDatabase.class).get().as("simulation"));
+    }
+
+    OutboxInspection inspection() {
+        return producer.call(
+                () -> producer.beans().select(OperationsDatabase.class).get().inspectAs("simulation"));
     }
 
     Application application(Settings settings, Set<Consumer> consumers) {

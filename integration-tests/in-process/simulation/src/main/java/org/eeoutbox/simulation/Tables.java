@@ -182,6 +182,14 @@ final class Tables {
         }
     }
 
+    long count(String from) {
+        return query("SELECT COUNT(*) FROM " + from, row -> row.getLong(1)).get(0);
+    }
+
+    void execute(String update) {
+        update(source, update);
+    }
+
     private <T> List<T> query(String query, Mapper<T> mapper) {
         try (Connection connection = source.getConnection();
                 PreparedStatement statement = connection.prepareStatement(query);

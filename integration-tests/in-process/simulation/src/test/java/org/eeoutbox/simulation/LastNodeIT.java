@@ -27,8 +27,8 @@ class LastNodeIT {
         try (Databases databases = new Databases(Databases.Product.H2);
                 Site site = new Site(databases)) {
             ReleaseShop shop = new ReleaseShop(LOCAL_SEED, site);
-            ReleaseNode old = new ReleaseNode("old", Set.of(BILLING, MAILER), shop, /* worker= */ false);
-            ReleaseNode next = new ReleaseNode("next", Set.of(BILLING), shop, /* worker= */ false);
+            ReleaseNode old = shop.start("old", Set.of(BILLING, MAILER), /* worker= */ false);
+            ReleaseNode next = shop.start("next", Set.of(BILLING), /* worker= */ false);
             try {
                 shop.produce("a", Event.PLACED);
                 await().atMost(Drain.DEADLINE).pollInSameThread().until(() -> {
