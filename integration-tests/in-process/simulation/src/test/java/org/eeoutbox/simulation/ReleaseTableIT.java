@@ -42,6 +42,12 @@ class ReleaseTableIT {
                     release -> release.sources() == Sources.WORKER_WITHOUT_SOURCE,
                     EnumSet.of(Rule.MISSING_EFFECT_ALERTS, Rule.ADVICE_HELPS)),
             new Exemption(
+                    "If such a worker renames a consumer",
+                    release -> release.sources() == Sources.WORKER_WITHOUT_SOURCE
+                            && release.change() == Change.RENAMED
+                            && release.part() == Part.CONSUMER,
+                    EnumSet.of(Rule.HEALTH_IS_QUIET, Rule.ONE_NAME_TAKES_EFFECT)),
+            new Exemption(
                     "Give blue and green the same `outbox.source`.",
                     release -> release.sources() == Sources.BLUE_AND_GREEN
                             && release.change() == Change.RENAMED
