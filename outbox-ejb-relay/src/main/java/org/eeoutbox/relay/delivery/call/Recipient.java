@@ -288,7 +288,7 @@ public final class Recipient {
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
-            turn.setParkable(isParkableDuring(i, selection));
+            turn.setParkable(isParkableDuring(i, selection), !consumer.channel().isLocal());
             CallSupervision.Admission admission = supervision.begin(call, turn);
             CallVerdict refusal =
                     switch (admission) {

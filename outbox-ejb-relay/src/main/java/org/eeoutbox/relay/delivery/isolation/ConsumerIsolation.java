@@ -158,6 +158,19 @@ public final class ConsumerIsolation {
                 && nanos >= settings.parkSlowerThan().map(Duration::toNanos).orElse(usual);
     }
 
+    /**
+     * Whether a call of a channel's only consumer is slow, although its last successful one was quick. Only that call's event is then
+     * parked. Diverting the consumer would move the backlog of one that is merely slow from the broker into the database.
+     */
+    boolean isHangingAlone(long nanos) {
+        long slowAfter = limits.slowAfter().toNanos();
+        return !limits.diverts()
+                && limits.spareThreads() > 0
+                && nanos >= slowAfter
+                && succeededAt != null
+                && lastSuccessNanos < slowAfter;
+    }
+
     /** Whether a call that has run for {@code nanos} would probably delay the other consumers. */
     boolean expectsSlowCall(CallSubject subject, long nanos) {
         ConsumerState state = state(subject.tenant());

@@ -43,6 +43,11 @@ public final class ConsumerTurn implements CallTerms {
     private volatile boolean hangs;
     private volatile boolean mayBeLeftBehind;
 
+    /** Whether the turn's event is a broker's message, behind whose ack those of all later messages wait. */
+    private volatile boolean holdsAcks;
+
+    private volatile boolean hangsAlone;
+
     private boolean called;
     private boolean reachedMethod;
     private long nanos;
@@ -135,9 +140,10 @@ public final class ConsumerTurn implements CallTerms {
         return subject.kind() == EVENT ? CallVerdict.NotCalled.DIVERTED : CallVerdict.NotCalled.STILL_CALLED;
     }
 
-    /** Notes whether the event can be parked while the next call is running. */
-    public void setParkable(boolean parkable) {
+    /** Notes whether the event can be parked while the next call is running, and whether it is a broker's. */
+    public void setParkable(boolean parkable, boolean fromBroker) {
         mayBeLeftBehind = parkable && subject.kind() == EVENT;
+        holdsAcks = fromBroker;
     }
 
     /** Records a call of one of the consumer's methods. {@code ignored} means that the inbox found a duplicate and skipped the method. */
@@ -196,7 +202,7 @@ public final class ConsumerTurn implements CallTerms {
 
     @Override
     public boolean isLeftBehind() {
-        return hangs && mayBeLeftBehind;
+        return (hangs || hangsAlone) && mayBeLeftBehind;
     }
 
     @Override
@@ -206,6 +212,7 @@ public final class ConsumerTurn implements CallTerms {
                 hangs = true;
                 consumer.noteSlowdown(subject, "a call has been running for", elapsedNanos);
             }
+            hangsAlone = hangsAlone || (holdsAcks && consumer.isHangingAlone(elapsedNanos));
             onDedicatedThread = onDedicatedThread || hangs || consumer.expectsSlowCall(subject, elapsedNanos);
             return onDedicatedThread;
         }
