@@ -12,6 +12,7 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.production.app.Cancellations;
+import org.eeoutbox.tests.production.app.FailingLedgerOfCancellations;
 import org.eeoutbox.tests.production.app.LedgerOfCancellations;
 import org.eeoutbox.tests.production.app.Mailer;
 import org.eeoutbox.tests.production.app.Orders;
@@ -46,13 +47,13 @@ class FailingReleaseIT {
     @Test
     void everyFailedEventTakesEffectInOrder() throws Exception {
         try (PayaraMicro server = ShopWar.payara(directory).start()) {
-            Path faulty = deploy(server, "faulty", "shop.bug=true", LedgerOfCancellations.class);
+            Path faulty = deploy(server, "faulty", FailingLedgerOfCancellations.class);
             changeOrders(server);
             changeOrders(server);
             eventually().until(() -> shop.count("outbox_waiting WHERE error_kind <> 'running'") == AGGREGATES);
             server.undeploy(faulty);
 
-            Path old = deploy(server, "old", "");
+            Path old = deploy(server, "old");
             changeOrders(server);
             eventually().until(() -> effects("mailer") == 3 * AGGREGATES);
             eventually().until(() -> shop.count("outbox_waiting WHERE error_kind <> 'unknown-type'") == 0);
@@ -60,7 +61,7 @@ class FailingReleaseIT {
                     .isEqualTo(AGGREGATES);
             server.undeploy(old);
 
-            deploy(server, "mended", "shop.bug=false", LedgerOfCancellations.class);
+            deploy(server, "mended", LedgerOfCancellations.class);
             eventually().until(() -> effects("ledger") == 4 * AGGREGATES);
             assertThat(shop.column("SELECT array_agg(version ORDER BY id)::text FROM effect"
                             + " WHERE consumer LIKE '%@ledger' GROUP BY consumer, order_id"))
@@ -70,7 +71,7 @@ class FailingReleaseIT {
         }
     }
 
-    private Path deploy(PayaraMicro server, String release, String setting, Class<?>... further) throws Exception {
+    private Path deploy(PayaraMicro server, String release, Class<?>... further) throws Exception {
         String config = """
                 outbox.defaults=%s
                 outbox.schema=create
@@ -78,8 +79,7 @@ class FailingReleaseIT {
                 mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
                 mp.messaging.incoming.orders-loopback.connector=outbox-kafka
                 mp.messaging.incoming.orders-loopback.group.id=shop.orders
-                %s
-                """.formatted(Setting.DEFAULTS.max(), kafka.bootstrapServers(), setting);
+                """.formatted(Setting.DEFAULTS.max(), kafka.bootstrapServers());
         List<Class<?>> classes =
                 new ArrayList<>(List.of(Orders.class, TwoChannels.class, Cancellations.class, Mailer.class));
         classes.addAll(List.of(further));

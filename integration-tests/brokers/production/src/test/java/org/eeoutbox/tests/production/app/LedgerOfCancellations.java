@@ -2,19 +2,14 @@ package org.eeoutbox.tests.production.app;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 
-/** Further methods of the ledger, which fail in a release with {@code shop.bug=true}. */
+/** Further methods of the ledger. */
 @ApplicationScoped
 public class LedgerOfCancellations {
     @Inject
     TwoChannels effects;
-
-    @Inject
-    @ConfigProperty(name = "shop.bug")
-    boolean bug;
 
     @Incoming("orders")
     @Idempotent("ledger")
@@ -29,9 +24,6 @@ public class LedgerOfCancellations {
     }
 
     private void store(String consumer, int order) {
-        if (bug) {
-            throw new IllegalStateException("This release has a bug.");
-        }
         effects.store(consumer, order, Cancellations.CANCELLED);
     }
 }
