@@ -252,7 +252,7 @@ public interface OutboxStore {
         /** The kind that {@linkplain OutboxStore#reserve reserves} an event: it has not failed, but is still being processed. */
         public static final String RUNNING = "running";
 
-        /** The kind of an event that has not failed, but waits for a deployment that knows its type. */
+        /** The kind of an event that waits for a deployment that takes its type. That counts as no attempt. */
         public static final String UNKNOWN_TYPE = "unknown-type";
 
         /** The kind of an event that is not published, because its tenant has another store. That counts as no attempt. */

@@ -62,7 +62,7 @@ public enum ConsumerLog implements LogMessage {
     UNCLAIMED(
             333,
             Level.WARNING,
-            "Event %s of channel %s waits for a deployment that knows it, and so do the later events of its aggregate. %s Deploy its consumer, discard it, or set 'outbox.consumer.%s.unknown-types' to 'skip'."),
+            "Event %s of channel %s waits for a deployment that knows it, and so do the later events of its aggregate. %s %s"),
     PARKED(
             334,
             Level.WARNING,

@@ -79,15 +79,25 @@ record UnreadCheck(Sql sql) {
                         "Upgrade the nodes that run the relay."),
                 "SELECT DISTINCT channel FROM outbox_waiting WHERE error_kind = 'newer-format'"));
         findings.addAll(sql.list(
-                row -> Finding.warning(
-                        about(row.getString(1)) + "No deployment has taken the events of type '" + row.getString(2)
-                                + "'. Waiting: " + row.getLong(3) + ".",
-                        "Deploy the application that consumes them. If there is none, discard them, or set outbox.consumer."
-                                + incoming(row.getString(1)) + ".unknown-types=skip."),
+                row -> unknownType(row.getString(1), row.getString(2), row.getLong(3)),
                 "SELECT channel, type, COUNT(*) FROM outbox_waiting WHERE error_kind = '" + Failed.UNKNOWN_TYPE
                         + "' GROUP BY channel, type ORDER BY 1, 2"
                         + sql.syntax().limit(MAX_TYPES)));
         return findings;
+    }
+
+    /** For parked events, {@code unknown-types=skip} would also drop the failed ones of every later rollback. */
+    private static Finding unknownType(String channel, String type, long count) {
+        String events = "the events of type '" + type + "'. Waiting: " + count + ".";
+        if (ParkingChannel.parse(channel).isPresent()) {
+            return Finding.warning(
+                    about(channel) + "No running node has a method for " + events,
+                    "Deploy a release with that method. If there will be none, run the discard that 'outboxctl status' prints.");
+        }
+        return Finding.warning(
+                about(channel) + "No deployment has taken " + events,
+                "Deploy the application that consumes them. If there is none, discard them, or set outbox.consumer."
+                        + channel + ".unknown-types=skip.");
     }
 
     /** Whether that pause is the only finding. It stops no publishing, so it must not fail a deployment's check. */

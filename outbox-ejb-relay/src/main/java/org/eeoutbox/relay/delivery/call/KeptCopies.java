@@ -59,8 +59,9 @@ public record KeptCopies(TypedConsumer consumer, CopiesForOthers others) {
                             + ", and the consumer of the deployment that found it does not take it.");
         }
         if (!skips && mayHaveFailed(claimed)) {
-            return Optional.of("Its call may have failed, and the deployment that found it has no method for "
-                    + OwnTopic.describe(metadataOf(copy)) + ".");
+            return Optional.of((claimed.attempts() > 0 ? "Its call has failed" : "Its call may have failed")
+                    + ", and the deployment that found it has no method for " + OwnTopic.describe(metadataOf(copy))
+                    + ".");
         }
         if (method == null) {
             return Optional.empty();

@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -165,8 +166,11 @@ public final class LocalDestination implements Destination {
     private void logUnclaimed(OutboxEvent event, String reason) {
         String channel = shared.channel();
         String name = shared.scheduler().settings().names().of(event);
-        ConsumerLog.UNCLAIMED.limited(
-                limiter, "", null, name, EventNames.channel(channel), reason, EventNames.origin(channel));
+        // For parked events, that setting would also drop the failed ones of every later rollback.
+        String remedy = ParkingChannel.parse(channel).isPresent()
+                ? "Deploy a release with its method, or discard it."
+                : "Deploy its consumer, discard it, or set 'outbox.consumer." + channel + ".unknown-types' to 'skip'.";
+        ConsumerLog.UNCLAIMED.limited(limiter, "", null, name, EventNames.channel(channel), reason, remedy);
     }
 
     @Override

@@ -224,7 +224,8 @@ record StatusAdvice(
         String name = ReleasedSentences.unknownClass(events().failure().error()).orElse(null);
         if (name == null && row.parkedFor().isPresent()) {
             return "No running node has this consumer's method for " + counted() + ", such as '"
-                    + events().example().type() + "'. Deploy that method, or discard " + them() + ".";
+                    + events().example().type() + (events().failure().attempts() > 0 ? "', which has failed" : "'")
+                    + ". Deploy that method, or discard " + them() + ".";
         }
         if (name == null) {
             return "No running deployment knows the type of " + counted() + ", such as '"

@@ -68,7 +68,7 @@ final class GapReports {
         if (types.contains(MissedEvents.ANY_TYPE)) {
             types = List.of();
         }
-        String facts = "Nodes without the consumer '" + newest.consumer() + "' have delivered "
+        String facts = "Nodes without the consumer '" + newest.consumer() + "' or its method have delivered "
                 + (types.isEmpty() ? "" : "'" + String.join("', '", types) + "' ") + "events of the channel '" + channel
                 + "' between " + seconds(from) + " and " + seconds(until.plusSeconds(1)) + ", so it has missed them. ";
         Optional<String> command = Optional.empty();
@@ -93,13 +93,16 @@ final class GapReports {
     /** Only a command records that the events were delivered, so any other report lasts for its whole time. */
     private static String advice(RolloutRow row, Instant end) {
         if (row.hasCommand()) {
-            return "This report and its alert end with the catch-up, or else at " + end + ". " + row.remedy().advice;
+            return "While the consumer runs, this report and its alert last until the catch-up, or until " + end + ". "
+                    + row.remedy().advice;
         }
         String advice = row.replaces() == null
                 ? row.remedy().advice
                 : "Those nodes had the consumer '" + row.replaces()
-                        + "' instead. If that was only renamed, do not replay the events, since they have had their effect.";
-        return advice + " This report and its alert end at " + end + ", also if you deliver the events before then.";
+                        + "' instead. If that was only renamed, do not replay the events, since they have had their effect."
+                        + " If the two are of different applications, give each its own outbox.source.";
+        return advice + " While the consumer runs, this report and its alert last until " + end
+                + ", also if you deliver the events.";
     }
 
     private static String command(RolloutRow row, List<String> types, Instant from, Instant until) {

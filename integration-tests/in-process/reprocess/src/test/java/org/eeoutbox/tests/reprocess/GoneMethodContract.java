@@ -72,8 +72,8 @@ abstract class GoneMethodContract extends RollingReleases {
         awaitKept(old, MANY_ORDERS.size());
         assertThat(row(COPIES).shownState()).isEqualTo("degraded");
         assertThat(row(COPIES).status().reason())
-                .startsWith("No running node has this consumer's method for 12 events, such as 'order.paid'.");
-        assertThat(logged("OUTBOX-333")).isNotEmpty();
+                .startsWith("No running node has this consumer's method for 12 events, such as 'order.paid'");
+        assertThat(logged("OUTBOX-333")).isNotEmpty().noneMatch(line -> line.contains("skip"));
         start(Ledger.class, LedgerOfPayments.class).node().startHeartbeats();
         old.check();
         makeDue();
@@ -95,6 +95,8 @@ abstract class GoneMethodContract extends RollingReleases {
         database.execute("UPDATE outbox_waiting SET attempts = 9 WHERE attempts > 0");
         deliverOn(old);
         awaitKept(old, ORDERS.size());
+        assertThat(row(COPIES).status().reason()).contains("which has failed");
+        assertThat(paste("outboxctl doctor || true")).contains("No running node has a method").doesNotContain("=skip");
 
         confirmDiscard();
 

@@ -418,7 +418,7 @@ abstract class ReleaseContract extends Releases {
         ConsumerGap gap = gapsBeside(deploy(Placed.class, Billing.class), Placed.class, Mailer.class)
                 .get(0);
 
-        assertThat(gap.explanation()).contains("'billing' instead");
+        assertThat(gap.explanation()).contains("'billing' instead", "outbox.source");
         assertThat(gap.command()).isEmpty();
     }
 
@@ -442,7 +442,7 @@ abstract class ReleaseContract extends Releases {
         ConsumerGap gap = inspection.consumerGaps().get(0);
         Instant end = gap.until().plus(Duration.ofDays(1)).plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
 
-        assertThat(gap.explanation()).contains("This report and its alert end at " + end);
+        assertThat(gap.explanation()).contains("this report and its alert last until " + end);
         assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
         assertThat(old.gauge("outbox.possibly.missed.events")).isZero();
     }
