@@ -279,11 +279,12 @@ class StatusAdviceIT extends Releases {
             shown = row(name);
             assertThat(shown.cause()).as("%s", shown).isEqualTo(cause.code());
             assertThat(shown.status().reason()).containsPattern(advice);
+            // A row's counts are read before its cause, so they can be a moment older.
+            assertThat(shown.status().state() == State.OK)
+                    .isEqualTo(EnumSet.of(Cause.SEE_CHANNEL, Cause.SLOW_CALL, Cause.SEE_CONSUMER)
+                            .contains(cause));
         });
         assertThat(shown.status().reason().split(" ", -1)).hasSizeLessThanOrEqualTo(27);
-        assertThat(shown.status().state() == State.OK)
-                .isEqualTo(EnumSet.of(Cause.SEE_CHANNEL, Cause.SLOW_CALL, Cause.SEE_CONSUMER)
-                        .contains(cause));
 
         step.execute();
 
