@@ -58,6 +58,7 @@ class FailingReleaseIT {
             eventually().until(() -> effects("mailer") == 3 * AGGREGATES);
             eventually().until(() -> shop.count("outbox_waiting WHERE error_kind <> 'unknown-type'") == 0);
             assertThat(shop.count("outbox_waiting WHERE error_kind = 'unknown-type'"))
+                    .as("the failed events that are still stored")
                     .isEqualTo(AGGREGATES);
             server.undeploy(old);
 
@@ -75,6 +76,7 @@ class FailingReleaseIT {
         String config = """
                 outbox.defaults=%s
                 outbox.schema=create
+                outbox.source=/shop
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
                 mp.messaging.incoming.orders-loopback.connector=outbox-kafka

@@ -132,6 +132,8 @@ abstract class GoneMethodContract extends RollingReleases {
         pauseCopies(true);
         deliverOn(canary);
         stop(canary);
+        deliverOn(old);
+        old.check();
         pauseCopies(false);
 
         awaitKept(old, ORDERS.size());
