@@ -96,7 +96,9 @@ abstract class GoneMethodContract extends RollingReleases {
         deliverOn(old);
         awaitKept(old, ORDERS.size());
         assertThat(row(COPIES).status().reason()).contains("which has failed");
-        assertThat(paste("outboxctl doctor || true")).contains("No running node has a method").doesNotContain("=skip");
+        assertThat(paste("outboxctl doctor || true"))
+                .contains("No running node has a method")
+                .doesNotContain("=skip");
 
         confirmDiscard();
 
