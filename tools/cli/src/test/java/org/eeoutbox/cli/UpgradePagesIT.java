@@ -73,8 +73,7 @@ class UpgradePagesIT {
     @ValueSource(ints = {12, NEWEST})
     void everyBlockOfTheNewestPagesRuns(int release) throws IOException, SQLException {
         assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
-        // Release 12 has the same scripts as release 11.
-        install("release-11", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "roles");
+        install("release-" + (release - 1), "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "roles");
         open("release-" + release + ".md");
         UUID pending = shop.fire("1", "{}");
         shop.drain();
