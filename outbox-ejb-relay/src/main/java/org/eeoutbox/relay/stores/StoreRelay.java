@@ -60,6 +60,7 @@ public final class StoreRelay {
         }
     }
 
+    private final OutboxStore outbox;
     private final Backlog tables;
     private final StoreRelays parts;
     private final Set<String> channels;
@@ -73,6 +74,7 @@ public final class StoreRelay {
     private StoreRelay(Endpoints store, StoreRelays parts, Executor readings, Function<RelayRuntime, Relay> engine) {
         RelayRuntime shared = parts.runtime();
         LongSupplier clock = shared.nanoClock();
+        this.outbox = store.outbox();
         this.tables = store.figures().tables();
         this.parts = parts;
         this.channels = parts.channels();
@@ -117,6 +119,10 @@ public final class StoreRelay {
     void remove(Store listed, Duration grace) {
         relay.stop(grace);
         parts.forget().accept(listed);
+    }
+
+    OutboxStore outbox() {
+        return outbox;
     }
 
     Relay engine() {

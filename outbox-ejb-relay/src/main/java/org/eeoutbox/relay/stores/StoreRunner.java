@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The default store keeps its workers, and the container's timer {@linkplain #tick ticks} it, which is what liveness watches. A
  * listed store has no thread while it is idle. For those, one permanent thread, the supervisor, starts every other: workers, polls,
- * retention, removals and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
+ * retention, analyses, removals and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
  * committing thread does not start a worker itself, because the new thread would inherit its context, including its tenant.
  *
  * <p>A worker of a listed store ends its thread after two seconds without work. Four polls and two retention runs are active at
@@ -59,6 +59,7 @@ public final class StoreRunner {
     private final Consumer<Store> retention;
     private final StoreRuntime runtime;
     private final LogLimiter errors;
+    private final AnalysisRuns analyses;
     private final Map<String, SupervisedStore> stores = new ConcurrentSkipListMap<>();
     private final List<StoreRemoval> removals = new CopyOnWriteArrayList<>();
     private final Semaphore bell = new Semaphore(0);
@@ -79,6 +80,7 @@ public final class StoreRunner {
         this.retention = retention;
         this.runtime = runtime;
         this.errors = new LogLimiter(runtime.nanoClock());
+        this.analyses = new AnalysisRuns(runtime);
     }
 
     /**
@@ -100,6 +102,7 @@ public final class StoreRunner {
         first.ifPresent(relay -> {
             relay.engine().heartbeat(poll);
             relay.refreshBacklog();
+            analyses.startIfDue(relay.outbox());
         });
     }
 
@@ -133,6 +136,7 @@ public final class StoreRunner {
         List<SupervisedStore> all = List.copyOf(stores.values());
         startPolls(all, now);
         startRetentions(all, now);
+        workingRelays().forEach(relay -> analyses.startIfDue(relay.outbox()));
     }
 
     /** Compares the stores and not their names, since a name may move to another database. */
@@ -270,6 +274,7 @@ public final class StoreRunner {
         BackgroundTask.stop(List.of(supervisor));
         Collection<SupervisedStore> all = new ArrayList<>(stores.values());
         List<BackgroundTask> chores = new ArrayList<>(List.of(listing.chore()));
+        chores.addAll(analyses.close());
         for (StoreRemoval removal : removals) {
             all.add(removal.store());
             chores.add(removal.chore());

@@ -24,12 +24,16 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.relay.JointClaims;
+import org.eeoutbox.internal.relay.TableAnalysis;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
 
 /** The contract of the store without a database: shard locks, order, the end of a hold, failures on demand. */
-final class InMemoryStore implements OutboxStore, JointClaims, Backlog {
+final class InMemoryStore implements OutboxStore, JointClaims, TableAnalysis, Backlog {
+
+    /** What an analysis does; null if none is due. */
+    volatile Runnable analysis;
 
     /** The number of shards that each joint claim has asked for. */
     final List<Integer> jointClaims = new CopyOnWriteArrayList<>();
@@ -261,6 +265,16 @@ final class InMemoryStore implements OutboxStore, JointClaims, Backlog {
         if (!opened && !operation.equals("open")) {
             throw new AssertionError(operation + " before open");
         }
+    }
+
+    @Override
+    public boolean isAnalysisDue() {
+        return analysis != null;
+    }
+
+    @Override
+    public void analyze() {
+        analysis.run();
     }
 
     @Override

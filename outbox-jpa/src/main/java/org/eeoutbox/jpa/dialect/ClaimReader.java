@@ -86,6 +86,14 @@ public class ClaimReader {
                 row -> new ShardId(row.getString(1), row.getInt(2)), Fragment.unionAll(List.of(shards, scheduled)));
     }
 
+    /** The tables that the last poll has found to have outgrown their statistics. */
+    public Set<String> outgrownTables() {
+        return Set.of();
+    }
+
+    /** Updates the statistics of one of the {@link #outgrownTables}, in a transaction that does nothing else. */
+    public void analyze(Sql sql, String table) throws SQLException {}
+
     /** Like {@link #ACTIVE_SHARD}, for the shards whose number equals an expression. */
     protected static String activeShards(String number) {
         return " FROM outbox_shard s WHERE s.channel = ? AND s.shard = " + number

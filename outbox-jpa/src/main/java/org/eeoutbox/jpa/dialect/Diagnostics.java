@@ -46,6 +46,11 @@ public interface Diagnostics {
         return false;
     }
 
+    /** Finds out whether a relay with this session's user cannot update the tables' statistics, and no grant would help. */
+    default List<Finding> statistics(Sql sql) throws SQLException {
+        return List.of();
+    }
+
     /** Finds missing history indexes of schema version 3. */
     default List<Finding> indexes(Sql sql, Dialect dialect, Names names) throws SQLException {
         List<Finding> findings = new ArrayList<>();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind such as {@code SELECT}
  * @param column {@code null} for the whole table
- * @param optional whether only an optional feature needs it: a grant that depends on the schema version, or one to read or
+ * @param optional whether only an optional feature needs it: a grant that depends on the version of the schema or server, or one to read or
  *     insert single columns
  */
 @NullMarked
@@ -55,6 +55,9 @@ public record RolePrivilege(
 
     /** The feature that needs an optional privilege. */
     String feature() {
+        if (kind.equals("MAINTAIN")) {
+            return "analyzing the tables when a backlog builds up";
+        }
         return switch (relation) {
             case "outbox_subscription" -> "pausing a consumer";
             case "outbox_report" -> "the nodes' reports";

@@ -102,6 +102,14 @@ DO $$ BEGIN
   END IF;
 END $$;
 
+-- For analyzing a table that a backlog has outgrown. Before PostgreSQL 17, only an owner can do that.
+DO $$ BEGIN
+  IF CAST(current_setting('server_version_num') AS integer) >= 170000 THEN
+    GRANT MAINTAIN ON outbox_event, outbox_waiting, outbox_blocked, outbox_quarantine TO outbox_relay;
+    GRANT MAINTAIN ON outbox_aggregate, outbox_inbox_sequence, outbox_audit TO outbox_relay;
+  END IF;
+END $$;
+
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
 -- outboxctl doctor checks each GRANT that begins a line, so these are not indented.

@@ -52,6 +52,9 @@ record PrivilegeCheck(Sql sql, Scripts scripts, Diagnostics diagnostics) {
                         audit.fix(role.inScript())));
             }
         }
+        if (roles.contains(Role.RELAY)) {
+            findings.addAll(diagnostics.statistics(sql));
+        }
         if (roles.contains(Role.RELAY) && !roles.contains(Role.OPERATOR)) {
             console(audit).ifPresent(findings::add);
         }

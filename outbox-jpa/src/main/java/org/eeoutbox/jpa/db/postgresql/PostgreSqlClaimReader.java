@@ -54,11 +54,13 @@ final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
             .map(type -> "(CAST(? AS " + type + "[]))[n.low:n.high]")
             .collect(Collectors.joining(", ", "unnest(", ") b (shard, number, position, seen, until)"));
 
-    private final String poll = poll();
+    private final String poll = poll() + OutgrownTables.IN_POLL;
     private final LowerBounds bounds = new LowerBounds(System::nanoTime);
 
     /** The shards whose last claim had a payload too large for {@link SmallRows}. */
     private final Set<ShardId> withLargeRows = ConcurrentHashMap.newKeySet();
+
+    private volatile Set<String> outgrown = Set.of();
 
     /** Joins channel by channel. A join of all shards with all bounds is quadratic if the planner expects few of them. */
     private String poll() {
@@ -91,7 +93,22 @@ final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
         if (!channels.isEmpty()) {
             bounds.seen(slices, below, System.nanoTime() - begin);
         }
+        outgrown = pending.stream()
+                .filter(row -> row.shard() == OutgrownTables.SHARD)
+                .map(ShardId::channel)
+                .collect(Collectors.toSet());
+        pending.removeIf(row -> row.shard() == OutgrownTables.SHARD);
         return pending;
+    }
+
+    @Override
+    public Set<String> outgrownTables() {
+        return outgrown;
+    }
+
+    @Override
+    public void analyze(Sql sql, String table) throws SQLException {
+        OutgrownTables.analyze(sql, table);
     }
 
     private static Object[] pollParameters(Sql sql, List<String> channels, List<Slice> all) throws SQLException {

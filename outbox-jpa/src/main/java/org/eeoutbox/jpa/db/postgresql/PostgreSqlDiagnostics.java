@@ -19,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PostgreSqlDiagnostics implements Diagnostics {
 
+    private static final String MAINTAIN = "MAINTAIN";
+
     @Override
     public boolean supports(Dialect dialect) {
         return dialect instanceof PostgreSqlDialect;
@@ -26,6 +28,10 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
 
     @Override
     public boolean isGranted(Sql sql, String privilege, String relation) throws SQLException {
+        if (privilege.equals(MAINTAIN)
+                && (!knowsMaintain(sql) || sql.exists("SELECT 1 WHERE " + OutgrownTables.OWNS_DATABASE))) {
+            return true;
+        }
         return sql.exists("SELECT 1 WHERE has_" + kind(relation) + "_privilege('" + relation + "', ?)", privilege);
     }
 
@@ -37,6 +43,9 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
     /** Roles belong to the whole server, so one that cannot read outbox_schema is another database's. */
     @Override
     public boolean roleLacks(Sql sql, String role, RolePrivilege privilege) throws SQLException {
+        if (privilege.kind().equals(MAINTAIN) && !knowsMaintain(sql)) {
+            return false;
+        }
         String object = "(oid, '" + privilege.relation() + "', ";
         String test = privilege.column() == null
                 ? "has_" + kind(privilege.relation()) + "_privilege" + object
@@ -46,6 +55,24 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
                         + " AND NOT " + test + "?)",
                 role,
                 privilege.kind());
+    }
+
+    /** Older servers reject the privilege's name, and roles.sql does not grant it there. */
+    private static boolean knowsMaintain(Sql sql) throws SQLException {
+        return sql.exists("SELECT 1 WHERE " + OutgrownTables.HAS_MAINTAIN);
+    }
+
+    @Override
+    public List<Finding> statistics(Sql sql) throws SQLException {
+        if (!OutgrownTables.needOwner(sql)) {
+            return List.of();
+        }
+        return List.of(new Finding(
+                Finding.Severity.ADVICE,
+                "This user cannot analyze the outbox tables, which takes their owner before PostgreSQL 17. A new backlog"
+                        + " slows down each event until autovacuum has analyzed them.",
+                "Keep autovacuum on, and shorten the delay with autovacuum_naptime = '10s'. After an upgrade to"
+                        + " PostgreSQL 17, run the output of 'outboxctl schema print --roles' again."));
     }
 
     private static String kind(String relation) {

@@ -19,6 +19,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.JointClaims;
 import org.eeoutbox.internal.relay.StoreBusyException;
+import org.eeoutbox.internal.relay.TableAnalysis;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -43,7 +44,7 @@ import org.eeoutbox.spi.OutboxStore.Outcome;
 import org.eeoutbox.spi.ShardId;
 
 /** Polls, claims and settles events for the relay, by plain JDBC in local transactions at READ COMMITTED. */
-public final class JdbcOutboxStore implements OutboxStore, JointClaims {
+public final class JdbcOutboxStore implements OutboxStore, JointClaims, TableAnalysis {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
@@ -57,6 +58,7 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
     private final OpenChannels opened;
     private final StrandedCopies stranded;
     private final ConsumerTable consumers;
+    private final AnalysisSchedule analyses;
 
     /**
      * Creates a store without connecting to the database.
@@ -85,6 +87,7 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
         this.claims = new Claims(schema, policy, scheduled, opened);
         this.stranded = new StrandedCopies(nanoClock);
         this.consumers = new ConsumerTable(nanoClock);
+        this.analyses = new AnalysisSchedule(nanoClock);
     }
 
     private JdbcOutboxStore(JdbcOutboxStore shared) {
@@ -98,6 +101,7 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
         this.opened = shared.opened;
         this.stranded = shared.stranded;
         this.consumers = shared.consumers;
+        this.analyses = shared.analyses;
     }
 
     @Override
@@ -212,6 +216,7 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
         } catch (SQLException e) {
             throw failed("poll for pending events", e);
         }
+        analyses.polled(claims.reader().outgrownTables());
         consumers.renewIfDue(runner);
         return pending;
     }
@@ -234,6 +239,27 @@ public final class JdbcOutboxStore implements OutboxStore, JointClaims {
 
     private static boolean isScheduled(ShardId shard) {
         return shard.shard() == ScheduledEvents.SHARD;
+    }
+
+    @Override
+    public boolean isAnalysisDue() {
+        return analyses.isDue();
+    }
+
+    @Override
+    public void analyze() {
+        analyses.runDue(this::analyze);
+    }
+
+    private void analyze(String table) {
+        try {
+            runner.commit(sql -> {
+                claims.reader().analyze(sql, table);
+                return true;
+            });
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Could not analyze the outbox table '" + table + "'.", e);
+        }
     }
 
     @Override
