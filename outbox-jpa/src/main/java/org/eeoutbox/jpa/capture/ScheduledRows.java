@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.store.Schema;
@@ -51,24 +52,30 @@ public final class ScheduledRows {
 
     /** Not by the shard, which would invite the planner to read all scheduled events of the channel. */
     private List<Candidate> find(AggregateKey aggregate, String type, String locking) {
-        String query = "SELECT " + dialect.uuidAsText("id") + " AS event,"
-                + " CASE WHEN available_at <= CURRENT_TIMESTAMP THEN 1 ELSE 0 END AS due FROM outbox_waiting"
-                + " WHERE " + AggregateClause.KEY + " AND type = ? AND reason = '"
-                + Waiting.SCHEDULED + "'"
-                + " ORDER BY position" + locking;
-        return sql.query(query, aggregate.channel(), aggregate.type(), aggregate.id(), type).stream()
+        String select = "SELECT " + dialect.uuidAsText("id") + " AS event,"
+                + " CASE WHEN available_at <= CURRENT_TIMESTAMP THEN 1 ELSE 0 END AS due FROM outbox_waiting";
+        Fragment query = Fragment.of(select)
+                .where(AggregateClause.of(aggregate.channel(), aggregate.type(), aggregate.id()))
+                .and("type = ? AND reason = '" + Waiting.SCHEDULED + "'", type)
+                .and(dialect.plannedEachTime())
+                .append(" ORDER BY position" + locking);
+        return sql.query(query.text(), query.parameters()).stream()
                 .map(row -> new Candidate((String) row[0], ((Number) row[1]).intValue() == 1))
                 .toList();
     }
 
     /** The lock on a due event may be that of a relay which has released it, and is now waiting for a broker. */
     private int delete(Candidate candidate) {
-        String row = "outbox_waiting WHERE id = " + dialect.uuidParameter() + " AND shard = " + ScheduledEvents.SHARD;
+        // The addition keeps the planner from reading all scheduled events by the index of due ones.
+        Fragment row = Fragment.of("outbox_waiting WHERE id = " + dialect.uuidParameter(), candidate.id())
+                .and("shard + 0 = " + ScheduledEvents.SHARD)
+                .and(dialect.plannedEachTime());
         if (candidate.due()
                 && dialect.locksBeforeFiltering()
-                && sql.query(dialect.selectSkipLocked(row), candidate.id()).isEmpty()) {
+                && sql.query(dialect.selectSkipLocked(row.text()), row.parameters())
+                        .isEmpty()) {
             return 0;
         }
-        return sql.update("DELETE FROM " + row, candidate.id());
+        return sql.update("DELETE FROM " + row.text(), row.parameters());
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
+import org.eeoutbox.jpa.jdbc.Fragment;
 
 /** What capture does in the application's transaction. */
 public interface CaptureDialect {
@@ -94,6 +95,11 @@ public interface CaptureDialect {
     /** A clause that makes a query see past its transaction's snapshot without waiting, if the database has one. */
     default String latestRows() {
         return "";
+    }
+
+    /** A true condition that keeps the database from reusing a plan that it has made for an empty table, if it would. */
+    default Fragment plannedEachTime() {
+        return Fragment.EMPTY;
     }
 
     /** Converts a text parameter such as 2026-01-31T12:00:00Z to a time column's type. */

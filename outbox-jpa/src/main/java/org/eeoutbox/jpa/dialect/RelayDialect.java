@@ -70,6 +70,11 @@ public interface RelayDialect {
         return byIds(sql, events);
     }
 
+    /** Selects a range of one aggregate's positions in outbox_waiting, by the index outbox_waiting_aggregate. */
+    default Fragment queuedRows(Fragment range) {
+        return range;
+    }
+
     /** Deletes rows by their keys without waiting for locks on other rows. */
     default int delete(Sql sql, String table, Fragment condition) throws SQLException {
         return sql.update(Fragment.of("DELETE FROM " + table).where(condition));

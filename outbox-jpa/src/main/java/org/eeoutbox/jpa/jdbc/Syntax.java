@@ -8,6 +8,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,12 @@ public interface Syntax {
     default UUID uuid(ResultSet row, int column) throws SQLException {
         Object value = row.getObject(column);
         return value instanceof UUID id ? id : UUID.fromString(value.toString());
+    }
+
+    /** Selects aggregates' rows of outbox_blocked by its primary key. The caller holds their shard's lock. */
+    default Fragment blockedRows(Sql sql, String channel, String type, List<String> ids) throws SQLException {
+        return Fragment.of("channel = ? AND aggregatetype = ?", channel, type)
+                .and(ids.size() == 1 ? Fragment.of("aggregateid = ?", ids.get(0)) : Fragment.in("aggregateid", ids));
     }
 
     /** Whether outbox_event has the partial index outbox_event_parked. */

@@ -30,8 +30,8 @@ public final class BlockedAggregates {
 
     private static final int KEYS_PER_QUERY = 500;
 
-    private static final String READ = "SELECT aggregatetype, aggregateid, held, sequence, previous_sequence, shard"
-            + " FROM outbox_blocked WHERE channel = ?";
+    private static final String READ =
+            "SELECT aggregatetype, aggregateid, held, sequence, previous_sequence, shard FROM outbox_blocked";
 
     private final long number;
     private final Map<Key, Block> blocks;
@@ -75,7 +75,7 @@ public final class BlockedAggregates {
             return this;
         }
         Map<Key, Block> found = new HashMap<>();
-        String query = READ + " AND shard = ?" + sql.syntax().limit(MAX_KEPT + 1);
+        String query = READ + " WHERE channel = ? AND shard = ?" + sql.syntax().limit(MAX_KEPT + 1);
         sql.forEach(row -> found.put(Key.of(row), Block.of(row)), query, shard.channel(), shard.shard());
         boolean few = found.size() <= MAX_KEPT;
         return new BlockedAggregates(numberNow, few ? found : Map.of(), few);
@@ -111,9 +111,9 @@ public final class BlockedAggregates {
                 .distinct()
                 .collect(Collectors.groupingBy(Key::type, Collectors.mapping(Key::id, Collectors.toList())));
         for (Map.Entry<String, List<String>> ofType : idsByType.entrySet()) {
-            Fragment query = Fragment.of(READ, shard.channel()).and("aggregatetype = ?", ofType.getKey());
             for (List<String> ids : Chunks.of(ofType.getValue(), KEYS_PER_QUERY)) {
-                sql.forEach(collect, query.and(Fragment.in("aggregateid", ids)));
+                Fragment rows = sql.syntax().blockedRows(sql, shard.channel(), ofType.getKey(), ids);
+                sql.forEach(collect, Fragment.of(READ).where(rows));
             }
         }
         return found;

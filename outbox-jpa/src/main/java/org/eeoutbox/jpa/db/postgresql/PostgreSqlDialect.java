@@ -257,6 +257,21 @@ public final class PostgreSqlDialect implements Dialect {
         return Fragment.of("id = ANY(?)", PostgreSqlClaimReader.array(sql, "uuid", events, OutboxEvent::id));
     }
 
+    @Override
+    public Fragment blockedRows(Sql sql, String channel, String type, List<String> ids) throws SQLException {
+        return FixedPlans.blockedRows(sql, channel, type, ids);
+    }
+
+    @Override
+    public Fragment queuedRows(Fragment range) {
+        return FixedPlans.queuedRows(range);
+    }
+
+    @Override
+    public Fragment plannedEachTime() {
+        return FixedPlans.PLANNED_EACH_TIME;
+    }
+
     /** The range keeps the planners of PostgreSQL 15 and 16 from scanning the whole shard. */
     @Override
     public Fragment inShard(Sql sql, ShardId shard, List<OutboxEvent> events) throws SQLException {

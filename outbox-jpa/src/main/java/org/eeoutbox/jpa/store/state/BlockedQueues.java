@@ -85,7 +85,8 @@ public final class BlockedQueues {
         rowsLeft = Math.max(0, rowsLeft - queue.size());
         bytesLeft -= queue.stream().mapToLong(Entry::bytes).sum();
         if (all && bytesLeft >= 0) {
-            returnToPending(range(key, 0, queue.get(queue.size() - 1).position()));
+            returnToPending(
+                    dialect.queuedRows(range(key, 0, queue.get(queue.size() - 1).position())));
         } else {
             Entry head = queue.get(0);
             long previous = block != null && block.isLeftOutBefore(head.sequence(), head.previousSequence())

@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.store.state;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -98,19 +99,20 @@ final class BlockedTable {
                 .and("event_id = ?", row.event().id()));
     }
 
+    /** The addition keeps the planner from reading the whole shard by its index. */
     boolean remove(BlockedAggregates.Key key) throws SQLException {
-        return change(DELETE.where(rowOf(key)).and("shard = ?", shard.shard()));
+        return change(DELETE.where(rowOf(key)).and("shard + 0 = ?", shard.shard()));
     }
 
     void forgetSkippedBefore(Row row) throws SQLException {
         change(DELETE.where(rowOf(row.aggregate(), false)).and("sequence < ?", sequence(row)));
     }
 
-    private Fragment rowOf(BlockedAggregates.Key key) {
-        return key.in(shard.channel());
+    private Fragment rowOf(BlockedAggregates.Key key) throws SQLException {
+        return sql.syntax().blockedRows(sql, shard.channel(), key.type(), List.of(key.id()));
     }
 
-    private Fragment rowOf(BlockedAggregates.Key key, boolean held) {
+    private Fragment rowOf(BlockedAggregates.Key key, boolean held) throws SQLException {
         return rowOf(key).and("held = " + sql.syntax().literal(held));
     }
 
