@@ -164,12 +164,12 @@ final class Commits {
             withholdVanished(offsets, partitions);
             consumer.commitAsync(offsets, (unused, cause) -> {
                 if (cause != null) {
-                    KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), cause.toString());
+                    KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), cause + KafkaLog.rootCause(cause));
                 }
             });
             consumer.commitSync(Map.of(), TIMEOUT); // Waits for it.
         } catch (KafkaException e) {
-            KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), e.toString());
+            KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), e + KafkaLog.rootCause(e));
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.kafka;
 
 import java.lang.System.Logger.Level;
+import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogMessage;
 
 /** The log messages of incoming channels. The relay logs failed sends. */
@@ -40,6 +41,13 @@ enum KafkaLog implements LogMessage {
 
     KafkaLog(int id, Level level, String format) {
         definition = new Definition("org.eeoutbox.kafka", id, level, format);
+    }
+
+    /** The text that follows a failure in a message. It is empty if the failure has no cause, or quotes it. */
+    static String rootCause(Throwable failure) {
+        String root =
+                Causes.of(failure).reduce(failure, (outer, inner) -> inner).toString();
+        return failure.toString().contains(root) ? "" : " Root cause: " + root;
     }
 
     @Override

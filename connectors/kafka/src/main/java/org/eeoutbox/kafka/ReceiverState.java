@@ -41,7 +41,11 @@ final class ReceiverState {
     private record Blockage(long offset, String reason) {}
 
     /** The log limits the problems of each kind. */
-    private record Problem(String kind, String text, long since) {}
+    private record Problem(String kind, String text, long since, String rootCause) {
+        Problem(String kind, String text, long since) {
+            this(kind, text, since, "");
+        }
+    }
 
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -161,7 +165,7 @@ final class ReceiverState {
             } else {
                 status.notReceiving(problem.get().text(), elapsed);
             }
-            log(problem.get().kind(), problem.get().text(), null);
+            log(problem.get().kind(), problem.get().text() + problem.get().rootCause(), null);
         } else if (joined && hasEvidence(owned) && status.receiving(describe(owned.size()))) {
             KafkaLog.RECOVERED.limited(limiter, "", null, settings.channel());
         }
@@ -230,7 +234,7 @@ final class ReceiverState {
 
     private Problem unanswered(Throwable failure, long since) {
         if (!(failure instanceof RetriableException)) {
-            return new Problem(kindOf(failure), explain(failure), since);
+            return new Problem(kindOf(failure), explain(failure), since, rootCause(failure));
         }
         // An earlier survey may have failed only because the broker was still starting.
         if (!reachedBroker && !advertised.isEmpty() && survey != null && survey.beganAfter(advertisedAt)) {
@@ -315,7 +319,10 @@ final class ReceiverState {
         }
         String kind = kindOf(failure);
         String text = explain(failure);
-        log(kind, text, kind.equals(cause(failure).getClass().getName()) ? failure : null);
+        log(
+                kind,
+                text + rootCause(failure),
+                kind.equals(cause(failure).getClass().getName()) ? failure : null);
         return new Failure(text, Recovery.RETRY);
     }
 
@@ -356,6 +363,11 @@ final class ReceiverState {
                         + " that member is this node's former process, and leaves when its session has expired.";
             default -> cause + unprovenLogin();
         };
+    }
+
+    /** What the log adds to {@link #explain}. Health endpoints do not show it. */
+    private static String rootCause(Throwable failure) {
+        return quotesLogin(failure) ? "" : KafkaLog.rootCause(cause(failure));
     }
 
     /** The client's message can then quote a part of the password. */

@@ -39,7 +39,9 @@ final class ScriptedMember {
             if (commitFailure == null) {
                 stored.putAll(offsets);
             }
-            callback.onComplete(offsets, commitFailure);
+            if (callback != null) {
+                callback.onComplete(offsets, commitFailure);
+            }
         }
     };
 
