@@ -6,6 +6,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import jakarta.transaction.UserTransaction;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import javax.naming.InitialContext;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * factory keeps one transacted session.
  */
 final class JmsClient {
+
+    /** It calls itself "Eclipse OpenMQ(tm)" or "Message Queue", depending on how it is packaged. */
+    private static final Pattern OPEN_MQ = Pattern.compile("OpenMQ|^Message Queue$");
+
+    private static final int OPEN_MQ_MAX_RECEIVES = 100;
 
     private final JmsSettings settings;
     private @Nullable Provider provider;
@@ -82,6 +88,15 @@ final class JmsClient {
 
     boolean isInJta() {
         return jta != null;
+    }
+
+    /**
+     * Call it within a transaction. No client can read OpenMQ's {@code imq.transaction.consumer.maxNumMsgs}, so this assumes its
+     * default.
+     */
+    int maxReceivesPerTransaction() throws JMSException {
+        String name = Objects.requireNonNull(connection).getMetaData().getJMSProviderName();
+        return OPEN_MQ.matcher(String.valueOf(name)).find() ? OPEN_MQ_MAX_RECEIVES : Integer.MAX_VALUE;
     }
 
     Destination destination(String name) throws JMSException {

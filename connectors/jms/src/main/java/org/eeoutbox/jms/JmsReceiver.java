@@ -153,7 +153,8 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
                 throw settings.withoutTransactions();
             }
             subscribe(client.begin());
-            Uncommitted messages = new Uncommitted(settings, client.isInJta(), System::nanoTime);
+            Uncommitted messages =
+                    new Uncommitted(settings, client.maxReceivesPerTransaction(), client.isInJta(), System::nanoTime);
             update(() -> {
                 current = messages;
                 ended = new CompletableFuture<>();

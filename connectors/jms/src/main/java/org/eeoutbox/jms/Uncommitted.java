@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Other aggregates overtake a slow call by up to {@code max-unacked} messages, and with a pooled factory for up to half of
  * {@code transaction-timeout}. A message that is redelivered repeatedly ends its transaction, so that no later message follows it
- * to the dead-letter queue.
+ * to the dead-letter queue. So does the last message that the broker allows in a transaction.
  */
 final class Uncommitted {
 
@@ -29,13 +29,14 @@ final class Uncommitted {
 
     private final AggregateGate<ReceivedMessage> gate = new AggregateGate<>();
     private final int maxUnacked;
+    private final int maxMessages;
     private final boolean holdsSuccessors;
     private final LongSupplier nanoClock;
     private final long began;
     private final long receivingNanos;
+    private long received;
     private int unacked;
     private long unackedBytes;
-    private boolean empty = true;
     private boolean sealed;
     private boolean nacked;
 
@@ -47,9 +48,13 @@ final class Uncommitted {
     private long drainDeadline;
     private long drainTimeoutNanos = TimeUnit.SECONDS.toNanos(1);
 
-    /** {@code expires} says whether the settings' transaction timeout applies. */
-    Uncommitted(JmsSettings settings, boolean expires, LongSupplier nanoClock) {
+    /**
+     * @param maxMessages how many the broker allows in one transaction, acked or not
+     * @param expires whether the settings' transaction timeout applies
+     */
+    Uncommitted(JmsSettings settings, int maxMessages, boolean expires, LongSupplier nanoClock) {
         this.maxUnacked = settings.maxUnacked;
+        this.maxMessages = maxMessages;
         this.holdsSuccessors = settings.holdsSuccessors;
         this.nanoClock = nanoClock;
         this.began = nanoClock.getAsLong();
@@ -64,9 +69,10 @@ final class Uncommitted {
      */
     void add(ReceivedMessage message) {
         gate.add(aggregate(message), message);
-        empty = false;
+        received++;
         unacked++;
         unackedBytes += message.size();
+        sealed |= received >= maxMessages;
         sealed |= message.deliveries() > (maxUnacked == 1 || holdsSuccessors ? 1 : 2);
     }
 
@@ -103,7 +109,7 @@ final class Uncommitted {
     }
 
     boolean isEmpty() {
-        return empty;
+        return received == 0;
     }
 
     boolean isAcked() {

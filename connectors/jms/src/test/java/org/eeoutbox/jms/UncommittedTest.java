@@ -72,10 +72,32 @@ class UncommittedTest {
         assertThat(messages.next()).isEqualTo(expected);
     }
 
+    @Test
+    void theBrokersLimitCountsAckedMessagesTooAndOutlastsASlowCall() throws Exception {
+        messages = begin(1000, false, 100);
+        ReceivedMessage slow = receive("", 1);
+        ack(98);
+        assertThat(messages.next()).isEqualTo(Step.RECEIVE);
+        ack(1);
+        assertThat(messages.next()).isEqualTo(Step.WAIT);
+        assertThat(after(Duration.ofMinutes(1))).isEqualTo(Step.WAIT);
+        assertThat(after(Duration.ofMinutes(1))).isEqualTo(Step.WAIT);
+
+        messages.respond(slow, true);
+        assertThat(messages.next()).isEqualTo(Step.COMMIT);
+    }
+
     private Uncommitted begin(int maxUnacked, boolean holdsSuccessors) {
+        return begin(maxUnacked, holdsSuccessors, Integer.MAX_VALUE);
+    }
+
+    private Uncommitted begin(int maxUnacked, boolean holdsSuccessors, int maxMessages) {
         Map<String, String> values = Map.of("max-unacked", "" + maxUnacked, "hold-successors", "" + holdsSuccessors);
         return new Uncommitted(
-                new JmsSettings("in", name -> Optional.ofNullable(values.get(name)), name -> name), true, () -> now);
+                new JmsSettings("in", name -> Optional.ofNullable(values.get(name)), name -> name),
+                maxMessages,
+                true,
+                () -> now);
     }
 
     private Step after(Duration time) {
