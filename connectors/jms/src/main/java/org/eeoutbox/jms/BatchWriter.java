@@ -95,7 +95,10 @@ final class BatchWriter implements SendQueue.Writer {
             client.commit();
             return true;
         } catch (Exception e) {
-            if (!part.isolated) {
+            if (JmsFailure.isStoreFull(e)) {
+                // Trying each message alone would only fill the server's log.
+                failed(part, 0, e);
+            } else if (!part.isolated) {
                 // One duplicate is enough for Artemis to roll back the new messages too.
                 part.sends.forEach(send -> add(List.of(send), true));
             } else if (JmsFailure.isDuplicate(e)) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>IBM MQ's reason codes 2010, 2030, 2031 and 2218 quarantine an event as too large, while 2009 counts as an outage.
  */
-final class JmsFailure extends RuntimeException {
+sealed class JmsFailure extends RuntimeException permits BrokerFullException {
 
     private static final long serialVersionUID = 1;
     private static final int MAX_CAUSES = 20;
@@ -32,7 +32,13 @@ final class JmsFailure extends RuntimeException {
     /** The codes of Artemis and OpenMQ, which they put into the message. */
     private static final Pattern TOO_LARGE = Pattern.compile("^AMQ149005:|\\[(B4026|B4122|B4188|C4095)]");
 
-    private static final Pattern OPEN_MQ_FULL = Pattern.compile("\\[B4(024|025|120|121)]");
+    /** OpenMQ's limits, and the high limit of a queue on Liberty. */
+    private static final Pattern LIMIT_REACHED = Pattern.compile("\\[B4(024|025|120|121)]|CWSIK0025E|CWSIP0251E");
+
+    /** Liberty's file store, which all its destinations share. */
+    private static final Pattern STORE_FULL = Pattern.compile("CWSIS157[45]E");
+
+    private static final Pattern ADDRESS_FULL = Pattern.compile("ActiveMQAddressFullException");
 
     /** IBM MQ names its reason in the linked exception: 2030, 2031, 2218 and 2010, and 2009. */
     private static final Pattern IBM_TOO_LARGE =
@@ -61,6 +67,11 @@ final class JmsFailure extends RuntimeException {
         return causes(failure).stream().anyMatch(each -> name(each).equals("ActiveMQDuplicateIdException"));
     }
 
+    /** Whether the broker has no room for messages to any destination. */
+    static boolean isStoreFull(Throwable failure) {
+        return causes(failure).stream().anyMatch(each -> hasCode(each, STORE_FULL));
+    }
+
     Trouble trouble() {
         return trouble;
     }
@@ -71,20 +82,34 @@ final class JmsFailure extends RuntimeException {
                 .distinct()
                 .toList();
         List<String> redacted = reasons.stream().map(settings::redact).toList();
-        String message = "Cannot " + action + ": " + String.join(": ", redacted);
-        return new JmsFailure(trouble, message.replaceAll("\\p{Cc}", " "), redacted.equals(reasons) ? cause : null);
+        String message = ("Cannot " + action + ": " + String.join(": ", redacted)).replaceAll("\\p{Cc}", " ");
+        if (reasons.equals(List.of("RollbackException"))) {
+            // Payara and GlassFish drop the resource adapter's exception.
+            message += ", without a cause. Look for the provider's error in the server's log or the broker's.";
+        }
+        Throwable safeCause = redacted.equals(reasons) ? cause : null;
+        return causes(cause).stream().anyMatch(JmsFailure::isFull)
+                ? new BrokerFullException(trouble, message, safeCause)
+                : new JmsFailure(trouble, message, safeCause);
+    }
+
+    private static boolean isFull(Throwable failure) {
+        return hasCode(failure, STORE_FULL) || hasCode(failure, LIMIT_REACHED) || is(failure, ADDRESS_FULL);
     }
 
     private static Trouble classify(List<Throwable> causes) {
         if (causes.stream().anyMatch(each -> hasCode(each, TOO_LARGE) || hasCode(each, IBM_TOO_LARGE))) {
             return Trouble.PERMANENT;
         }
+        if (causes.stream().anyMatch(each -> hasCode(each, STORE_FULL))) {
+            return Trouble.CHANNEL;
+        }
         if (causes.stream()
                 .anyMatch(each ->
                         each instanceof SocketException || is(each, DISCONNECTED) || hasCode(each, IBM_DISCONNECTED))) {
             return Trouble.CHANNEL;
         }
-        return causes.stream().anyMatch(each -> is(each, DESTINATION) || hasCode(each, OPEN_MQ_FULL))
+        return causes.stream().anyMatch(each -> is(each, DESTINATION) || hasCode(each, LIMIT_REACHED))
                 ? Trouble.DESTINATION
                 : Trouble.UNKNOWN;
     }

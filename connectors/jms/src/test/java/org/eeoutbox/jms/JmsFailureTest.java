@@ -3,8 +3,11 @@ package org.eeoutbox.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.JMSException;
+import jakarta.transaction.RollbackException;
 import java.util.Optional;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +18,10 @@ class JmsFailureTest {
         "[C4095]: too large,PERMANENT",
         "[B4120]: queue full,DESTINATION",
         "[B4025]: broker full,DESTINATION",
+        "CWSIK0025E: queue at its high limit,DESTINATION",
+        "CWSIP0251E: queue at its high limit,DESTINATION",
+        "CWSIS1574E: permanent store full,CHANNEL",
+        "CWSIS1575E: temporary store full,CHANNEL",
         "no code,UNKNOWN"
     })
     void onlyItsOwnSizeQuarantinesAnEventAtOnce(String message, Trouble expected) {
@@ -39,5 +46,33 @@ class JmsFailureTest {
         failure.setLinkedException(new Exception("reason '" + code + "' ('" + reason + "')"));
 
         assertThat(JmsFailure.ofSend(settings, "orders", failure).trouble()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[B4120]: queue full,BrokerFullException",
+        "[B4025]: broker full,BrokerFullException",
+        "CWSIK0025E: queue at its high limit,BrokerFullException",
+        "CWSIS1574E: permanent store full,BrokerFullException",
+        "no code,JMSException"
+    })
+    void theStatusNamesAFullBrokerOrElseTheProvidersException(String message, String expected) {
+        JmsSettings settings = new JmsSettings("orders", name -> Optional.empty(), name -> name);
+        assertThat(FailureSummary.of(JmsFailure.ofSend(settings, "orders", new JMSException(message)))
+                        .text())
+                .isEqualTo(expected);
+    }
+
+    /** Payara drops the resource adapter's exception. */
+    @Test
+    void aRollbackWithoutACauseSaysWhereToFindIt() {
+        JmsSettings settings = new JmsSettings("orders", name -> Optional.empty(), name -> name);
+        assertThat(JmsFailure.ofChannel(settings, "receive", new RollbackException()))
+                .hasMessageContaining("the server's log or the broker's");
+
+        JMSException cause = new JMSException("The commit has failed.");
+        cause.setLinkedException(new Exception("[B4304]: too many messages"));
+        assertThat(JmsFailure.ofChannel(settings, "receive", new RollbackException().initCause(cause)))
+                .hasMessage("Cannot receive: RollbackException: The commit has failed.: [B4304]: too many messages");
     }
 }

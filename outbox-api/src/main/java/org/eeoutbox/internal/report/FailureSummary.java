@@ -26,6 +26,7 @@ public record FailureSummary(String exception, @Nullable String sqlState) {
             "EJBTransactionRolledbackException",
             "ExecutionException",
             "InvocationTargetException",
+            "JmsFailure",
             "PersistenceException",
             "RedactedException",
             "RollbackException",

@@ -1,0 +1,97 @@
+package org.eeoutbox.jms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import javax.naming.Context;
+import javax.naming.spi.InitialContextFactory;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.junit.jupiter.api.Test;
+
+class BatchWriterTest {
+    private static final int MESSAGES = 200;
+    private static String refusal = "";
+    private static int commits;
+
+    private final List<JmsFailure> nacks = new ArrayList<>();
+
+    /** A provider that accepts every send, and refuses every commit. */
+    public static final class RefusingProvider implements InitialContextFactory {
+        @Override
+        public Context getInitialContext(Hashtable<?, ?> environment) {
+            return (Context) stub(Context.class);
+        }
+
+        private static Object stub(Class<?> type) {
+            return Proxy.newProxyInstance(
+                    RefusingProvider.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                        if (method.getName().equals("commit")) {
+                            commits++;
+                            JMSException failure = new JMSException("CWSIA0053E: The commit has failed.");
+                            failure.setLinkedException(new Exception(refusal));
+                            throw failure;
+                        }
+                        if (method.getName().equals("lookup")) {
+                            return stub(ConnectionFactory.class);
+                        }
+                        return method.getReturnType().isInterface() ? stub(method.getReturnType()) : null;
+                    });
+        }
+    }
+
+    @Test
+    void aFullStoreFailsOneCommitAndIsAnOutageOfEveryDestination() {
+        write("CWSIS1574E: The file store's permanent store file is full.");
+
+        assertThat(commits).isOne();
+        assertThat(nacks).hasSize(MESSAGES).allSatisfy(nack -> {
+            assertThat(nack.trouble()).isEqualTo(Trouble.CHANNEL);
+            assertThat(nack).hasMessageContaining("CWSIS1574E");
+            assertThat(FailureSummary.of(nack).text()).isEqualTo("BrokerFullException");
+        });
+    }
+
+    /** A smaller transaction may fit, and another queue may have room. */
+    @Test
+    void afterAnyOtherFailedCommitEachMessageIsTriedAlone() {
+        for (String reason : List.of("CWSIS1573E: The file store's log file is full.", "[B4120]: queue full")) {
+            write(reason);
+
+            assertThat(commits).isEqualTo(1 + MESSAGES);
+        }
+    }
+
+    private void write(String reason) {
+        refusal = reason;
+        commits = 0;
+        Map<String, String> attributes = Map.of("initial-context-factory", RefusingProvider.class.getName());
+        var settings = new JmsSettings("orders", name -> Optional.ofNullable(attributes.get(name)), name -> name);
+        new BatchWriter(settings, () -> 0)
+                .write(IntStream.range(0, MESSAGES).mapToObj(this::send).toList());
+    }
+
+    private JmsSend send(int number) {
+        OutboxMessage content = OutboxMessage.about("order", "" + number)
+                .type("placed")
+                .json("{}")
+                .build();
+        var event = new OutgoingEvent("queue" + number % 2, Map.of(), content, null);
+        Message<?> message = Message.of(event).withNack(failure -> {
+            nacks.add((JmsFailure) failure);
+            return CompletableFuture.completedFuture(null);
+        });
+        return new JmsSend(message, event, 1);
+    }
+}
