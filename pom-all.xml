@@ -18,6 +18,7 @@
   </properties>
 
   <modules>
+    <module>integration-tests/brokers/backlog</module>
     <module>integration-tests/brokers/channels</module>
     <module>integration-tests/brokers/debezium</module>
     <module>integration-tests/brokers/formats</module>

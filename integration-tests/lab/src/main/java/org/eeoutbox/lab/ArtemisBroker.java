@@ -27,6 +27,9 @@ public final class ArtemisBroker implements BrokerProcess {
     public static final String USER = "shop";
     public static final String PASSWORD = "secret";
 
+    /** So few that an AMQP client which loses count of them soon stalls. */
+    private static final String FEW_CREDITS = "?amqpCredits=20;amqpLowCredits=10";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -43,6 +46,10 @@ public final class ArtemisBroker implements BrokerProcess {
 
     /** Starts a broker with these plugins, and waits until it has these queues. */
     public ArtemisBroker(String classPath, List<String> pluginClasses, List<String> queues) {
+        this(classPath, pluginClasses, queues, FEW_CREDITS);
+    }
+
+    private ArtemisBroker(String classPath, List<String> pluginClasses, List<String> queues, String acceptorOptions) {
         this.classPath = classPath;
         String plugins = pluginClasses.stream()
                 .map(name -> "<broker-plugin class-name='" + name + "'/>")
@@ -51,7 +58,9 @@ public final class ArtemisBroker implements BrokerProcess {
             Files.createDirectory(directory.resolve(ArtemisMain.REQUESTS));
             Files.writeString(
                     directory.resolve("broker.xml"),
-                    resource("artemis.xml").replace("@acceptor@", url()).replace("@plugins@", plugins));
+                    resource("artemis.xml")
+                            .replace("@acceptor@", url() + acceptorOptions)
+                            .replace("@plugins@", plugins));
             Files.writeString(directory.resolve("login.config"), resource("artemis-login.config"));
             Files.writeString(directory.resolve("users.properties"), USER + "=" + PASSWORD);
             Files.writeString(directory.resolve("roles.properties"), "clients=" + USER);
@@ -60,6 +69,11 @@ public final class ArtemisBroker implements BrokerProcess {
         }
         start();
         queues.forEach(this::createQueue);
+    }
+
+    /** Starts a broker that gives AMQP clients the default number of credits, and waits until it has these queues. */
+    public static ArtemisBroker withDefaultCredits(String... queues) {
+        return new ArtemisBroker(System.getProperty("java.class.path"), List.of(), List.of(queues), "");
     }
 
     private static String resource(String name) throws IOException {

@@ -4,8 +4,7 @@
     <max-disk-usage>-1</max-disk-usage>
     <jmx-management-enabled>false</jmx-management-enabled>
     <acceptors>
-      <!-- So few credits that an AMQP client which loses count of them soon stalls. -->
-      <acceptor name="all">@acceptor@?amqpCredits=20;amqpLowCredits=10</acceptor>
+      <acceptor name="all">@acceptor@</acceptor>
     </acceptors>
     <broker-plugins>@plugins@</broker-plugins>
     <security-settings>
