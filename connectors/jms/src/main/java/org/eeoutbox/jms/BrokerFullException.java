@@ -1,14 +1,16 @@
 package org.eeoutbox.jms;
 
-import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.jspecify.annotations.Nullable;
 
-/** The broker or a destination has no room for a message. It is a class of its own because a status shows no messages. */
-final class BrokerFullException extends JmsFailure {
+/**
+ * The cause of a {@link JmsFailure} if the broker or a destination has no room for a message. A status shows only a cause's class,
+ * while metrics and stored errors keep the failure's own class as their kind.
+ */
+final class BrokerFullException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    BrokerFullException(Trouble trouble, String message, @Nullable Throwable cause) {
-        super(trouble, message, cause);
+    BrokerFullException(String message, @Nullable Throwable cause) {
+        super(message, cause);
     }
 }

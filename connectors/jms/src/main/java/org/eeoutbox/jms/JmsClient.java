@@ -92,11 +92,13 @@ final class JmsClient {
 
     /**
      * Call it within a transaction. No client can read OpenMQ's {@code imq.transaction.consumer.maxNumMsgs}, so this assumes its
-     * default.
+     * default, unless the application may depend on having raised it.
      */
     int maxReceivesPerTransaction() throws JMSException {
         String name = Objects.requireNonNull(connection).getMetaData().getJMSProviderName();
-        return OPEN_MQ.matcher(String.valueOf(name)).find() ? OPEN_MQ_MAX_RECEIVES : Integer.MAX_VALUE;
+        boolean limited =
+                OPEN_MQ.matcher(String.valueOf(name)).find() && !settings.mayAwaitMoreThan(OPEN_MQ_MAX_RECEIVES);
+        return limited ? OPEN_MQ_MAX_RECEIVES : Integer.MAX_VALUE;
     }
 
     Destination destination(String name) throws JMSException {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>IBM MQ's reason codes 2010, 2030, 2031 and 2218 quarantine an event as too large, while 2009 counts as an outage.
  */
-sealed class JmsFailure extends RuntimeException permits BrokerFullException {
+final class JmsFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
     private static final int MAX_CAUSES = 20;
@@ -88,9 +88,8 @@ sealed class JmsFailure extends RuntimeException permits BrokerFullException {
             message += ", without a cause. Look for the provider's error in the server's log or the broker's.";
         }
         Throwable safeCause = redacted.equals(reasons) ? cause : null;
-        return causes(cause).stream().anyMatch(JmsFailure::isFull)
-                ? new BrokerFullException(trouble, message, safeCause)
-                : new JmsFailure(trouble, message, safeCause);
+        boolean full = causes(cause).stream().anyMatch(JmsFailure::isFull);
+        return new JmsFailure(trouble, message, full ? new BrokerFullException(message, safeCause) : safeCause);
     }
 
     private static boolean isFull(Throwable failure) {

@@ -102,6 +102,14 @@ final class JmsSettings extends AttributeReader {
                 attribute -> "'" + attribute + "' of channel '" + channel + "'");
     }
 
+    /**
+     * Whether the application's own code may wait for more than so many messages before it acks one. A typed consumer never does,
+     * and the binding gives its channel a value for {@code hold-successors}.
+     */
+    boolean mayAwaitMoreThan(int messages) {
+        return maxUnacked > messages && text(AggregateGate.ATTRIBUTE).isEmpty();
+    }
+
     /** Decided by the configured text, so that an event's values can never turn a name into a look-up. */
     boolean isJndiDestination() {
         return destination.startsWith("java:") || destination.startsWith("jms/");

@@ -58,9 +58,10 @@ class JmsFailureTest {
     })
     void theStatusNamesAFullBrokerOrElseTheProvidersException(String message, String expected) {
         JmsSettings settings = new JmsSettings("orders", name -> Optional.empty(), name -> name);
-        assertThat(FailureSummary.of(JmsFailure.ofSend(settings, "orders", new JMSException(message)))
-                        .text())
-                .isEqualTo(expected);
+        JmsFailure failure = JmsFailure.ofSend(settings, "orders", new JMSException(message));
+
+        assertThat(FailureSummary.of(failure).text()).isEqualTo(expected);
+        assertThat(failure).as("the kind in metrics and stored errors").isExactlyInstanceOf(JmsFailure.class);
     }
 
     /** Payara drops the resource adapter's exception. */

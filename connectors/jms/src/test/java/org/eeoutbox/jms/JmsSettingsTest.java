@@ -18,6 +18,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JmsSettingsTest {
+
+    @ParameterizedTest
+    @CsvSource({"500, , true", "100, , false", "1000, false, false", "1000, true, false"})
+    void onlyAMethodThatAcksByItselfMayAwaitManyMessages(String maxUnacked, String holdsSuccessors, boolean expected) {
+        JmsSettings settings = new JmsSettings(
+                "orders",
+                name -> Optional.ofNullable(
+                        switch (name) {
+                            case "max-unacked" -> maxUnacked;
+                            case "hold-successors" -> holdsSuccessors;
+                            default -> null;
+                        }),
+                name -> name);
+
+        assertThat(settings.mayAwaitMoreThan(100)).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "destination-type,exchange,queue or topic",
