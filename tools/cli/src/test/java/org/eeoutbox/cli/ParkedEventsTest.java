@@ -243,8 +243,8 @@ class ParkedEventsTest {
         sql.update("UPDATE outbox_waiting SET error_kind = 'unknown-type'");
         assertThat(run("doctor").out())
                 .contains(
-                        "No deployment has taken the events of type 'placed'. Waiting: 1.",
-                        "outbox.consumer.orders.unknown-types");
+                        "No running node has a method for the events of type 'placed'. Waiting: 1.", "run the discard")
+                .doesNotContain("unknown-types=skip");
         assertThat(run("show " + COPY).out())
                 .contains("waiting    unknown-type")
                 .doesNotContain("error");
