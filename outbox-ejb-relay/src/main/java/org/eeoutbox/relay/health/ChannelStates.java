@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.ShardId;
@@ -58,13 +59,13 @@ public final class ChannelStates implements RelayListener {
     }
 
     /**
-     * Whether a channel takes nothing.
+     * Whether a channel takes nothing. A parking channel's silence does not count, since that is one hanging call of a consumer.
      *
      * @param channel which
      * @return {@code true} while it refuses all, or does not answer; {@code false} if there is nothing left to send
      */
     public boolean isDead(String channel) {
-        return trouble(channel).isPresent();
+        return (ParkingChannel.parse(channel).isPresent() ? outage(channel) : trouble(channel)).isPresent();
     }
 
     /** Why a channel is dead; empty if it is not. An open breaker says nothing when there is nothing left to send. */

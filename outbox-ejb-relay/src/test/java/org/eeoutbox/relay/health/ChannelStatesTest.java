@@ -45,6 +45,19 @@ class ChannelStatesTest {
         assertThat(states.trouble("orders")).isEmpty();
     }
 
+    @Test
+    void aHangingCallWithAParkedEventIsNoOutage() {
+        ChannelStates both = new ChannelStates(Set.of("orders", "orders@billing"), now::get);
+        OutboxMessage copy = message.toBuilder().channel("orders@billing").build();
+        both.sent(event);
+        both.sent(new OutboxEvent(new UUID(0, 2), copy, OptionalLong.of(1), OptionalLong.of(0), Instant.EPOCH, 0, 2));
+
+        now.set(Duration.ofMinutes(3).toNanos());
+
+        assertThat(both.isDead("orders")).isTrue();
+        assertThat(both.isDead("orders@billing")).isFalse();
+    }
+
     private void fail(int attempts) {
         states.sent(event);
         states.failed(event, new IllegalStateException());
