@@ -19,6 +19,7 @@
 
   <modules>
     <module>integration-tests/brokers/backlog</module>
+    <module>integration-tests/brokers/tracing</module>
     <module>integration-tests/brokers/channels</module>
     <module>integration-tests/brokers/debezium</module>
     <module>integration-tests/brokers/formats</module>

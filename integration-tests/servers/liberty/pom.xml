@@ -62,7 +62,6 @@
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
-      <version>1.3.2-alpha</version>
       <scope>test</scope>
     </dependency>
     <dependency>

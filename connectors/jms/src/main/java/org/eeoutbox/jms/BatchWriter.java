@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /**
@@ -59,8 +60,11 @@ final class BatchWriter implements SendQueue.Writer {
             Map<String, MessageProducer> producers = new HashMap<>();
             for (JmsSend send : part.sends) {
                 current++;
-                producer(session, send.event().destination(), producers)
-                        .send(send.event().toMessage(session, settings.text));
+                OutgoingEvent event = send.event();
+                MessageProducer producer = producer(session, event.destination(), producers);
+                // A Java agent replaces the message's traceparent by a child of the current span.
+                ParentSpan.of(event.content().headers())
+                        .run(() -> producer.send(event.toMessage(session, settings.text)));
             }
             current = -1;
             for (MessageProducer producer : producers.values()) {

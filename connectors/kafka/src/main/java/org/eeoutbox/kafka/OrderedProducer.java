@@ -1,5 +1,7 @@
 package org.eeoutbox.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +14,10 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.spi.broker.SendAbortedException;
 
 /**
@@ -123,15 +127,16 @@ final class OrderedProducer {
     private void append(
             SubmittedRecords submission, int index, ProducerRecord<String, byte[]> record, boolean hasSuccessor) {
         try {
-            client.send(record, (metadata, failure) -> {
-                if (failure == null) {
-                    submission.ack(index);
-                } else if (Thread.currentThread().equals(owner)) {
-                    rejected(submission, index, failure);
-                } else {
-                    failed(submission, index, failure, hasSuccessor);
-                }
-            });
+            spanOf(record)
+                    .run(() -> client.send(record, (metadata, failure) -> {
+                        if (failure == null) {
+                            submission.ack(index);
+                        } else if (Thread.currentThread().equals(owner)) {
+                            rejected(submission, index, failure);
+                        } else {
+                            failed(submission, index, failure, hasSuccessor);
+                        }
+                    }));
         } catch (RuntimeException e) {
             if (stopped) {
                 submission.nack(index, new SendAbortedException());
@@ -142,6 +147,14 @@ final class OrderedProducer {
                 submission.nack(index, e);
             }
         }
+    }
+
+    /** A Java agent replaces the record's {@code traceparent} by a child of the current span, so that has to be the record's own. */
+    private static ParentSpan spanOf(ProducerRecord<String, byte[]> record) {
+        return ParentSpan.read(name -> {
+            Header header = record.headers().lastHeader(name);
+            return header == null || header.value() == null ? null : new String(header.value(), UTF_8);
+        });
     }
 
     private static void rejected(SubmittedRecords submission, int index, Exception failure) {

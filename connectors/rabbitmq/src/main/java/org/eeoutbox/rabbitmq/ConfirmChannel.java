@@ -64,7 +64,9 @@ final class ConfirmChannel {
         }
         Publication message = send.publication;
         try {
-            channel.basicPublish(exchange, message.routingKey, true, message.properties, message.body);
+            // A Java agent replaces the message's traceparent by a child of the current span.
+            message.span.run(
+                    () -> channel.basicPublish(exchange, message.routingKey, true, message.properties, message.body));
         } catch (ShutdownSignalException e) {
             closed(e);
         } catch (IllegalArgumentException e) {

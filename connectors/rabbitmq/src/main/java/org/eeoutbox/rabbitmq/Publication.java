@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 
 /** An event as a persistent message, with its CloudEvents attributes as {@code ce_} headers. */
@@ -17,6 +18,7 @@ final class Publication {
     final String routingKey;
     final AMQP.BasicProperties properties;
     final byte[] body;
+    final ParentSpan span;
 
     /** A tombstone has an empty body and no content type. */
     Publication(OutboxEvent event, CloudEventAttributes cloudEvent, String routingKey) {
@@ -25,6 +27,7 @@ final class Publication {
         Map<String, Object> headers = new HashMap<>(message.headers());
         cloudEvent.forEach(event, (name, value) -> headers.put("ce_" + name, value));
         this.routingKey = routingKey;
+        this.span = ParentSpan.of(message.headers());
         this.body = payload.orElse(new byte[0]);
         this.properties = new AMQP.BasicProperties.Builder()
                 .deliveryMode(PERSISTENT)

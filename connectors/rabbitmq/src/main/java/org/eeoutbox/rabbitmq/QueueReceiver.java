@@ -16,6 +16,7 @@ import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.support.BrokerReceiver;
 import org.eeoutbox.internal.support.ReceiveLoop;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -326,7 +327,7 @@ final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
         /** A lost response causes a redelivery. Failing instead would make Reactive Messaging cancel the channel. */
         private void respond(Topology.Request response) {
             try {
-                response.send(channel);
+                ParentSpan.unsampled().run(() -> response.send(channel));
             } catch (IOException | ShutdownSignalException e) {
                 fail(e);
             }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.trace.ParentSpan;
 
 /** Something to declare on each new connection. What exists already keeps its type and arguments. */
 @FunctionalInterface
@@ -25,7 +26,7 @@ interface Topology {
 
     static void run(BrokerConnection connection, Request request) throws IOException {
         Channel channel = connection.openChannel();
-        request.send(channel);
+        ParentSpan.unsampled().run(() -> request.send(channel));
         channel.abort();
     }
 

@@ -34,7 +34,7 @@ public record Maven(Path repository) {
     }
 
     /** The file of {@code group:artifact:version:extension}, downloaded if it is missing. */
-    Path resolve(String coordinates) throws IOException {
+    public Path resolve(String coordinates) throws IOException {
         String[] parts = coordinates.split(":", -1);
         Path file = repository.resolve(
                 Path.of(parts[0].replace('.', '/'), parts[1], parts[2], parts[1] + "-" + parts[2] + "." + parts[3]));

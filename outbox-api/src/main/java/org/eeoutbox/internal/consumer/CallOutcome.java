@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class CallOutcome {
     private volatile boolean ignored;
     private volatile boolean rolledBackEarly;
     private volatile @Nullable SharedTransaction shared;
+    private volatile @Nullable ParentSpan span;
 
     /**
      * Creates the outcome of a call that has no timeout or other channel settings.
@@ -67,6 +69,24 @@ public final class CallOutcome {
      */
     public Optional<Duration> timeout() {
         return Optional.ofNullable(timeout);
+    }
+
+    /**
+     * Records the call's span, so that its failure can be logged there after the span has ended.
+     *
+     * @param started the span
+     */
+    public void runsIn(ParentSpan started) {
+        span = started;
+    }
+
+    /**
+     * Returns the call's span.
+     *
+     * @return empty if the call was not traced
+     */
+    public Optional<ParentSpan> span() {
+        return Optional.ofNullable(span);
     }
 
     /**

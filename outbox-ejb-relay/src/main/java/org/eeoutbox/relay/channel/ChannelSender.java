@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.engine.BrokerDestination;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
@@ -156,12 +157,11 @@ final class ChannelSender implements BrokerDestination {
         CompletionStage<Void> send(OutboxEvent event, CloudEventAttributes attributes) {
             return buffer.publish(event, entry -> {
                 Object made = channel.bound().message(event, attributes);
-                sink.send(
-                        made instanceof Message
-                                ? ((Message<Object>) made)
-                                        .withAck(() -> ack(entry))
-                                        .withNack(cause -> nack(entry::nack, cause))
-                                : Message.of(made, () -> ack(entry), cause -> nack(entry::nack, cause)));
+                Message<Object> message = made instanceof Message
+                        ? ((Message<Object>) made).withAck(() -> ack(entry)).withNack(cause -> nack(entry::nack, cause))
+                        : Message.of(made, () -> ack(entry), cause -> nack(entry::nack, cause));
+                // A Java agent carries the span to the thread on which SmallRye's connector sends.
+                ParentSpan.of(event.message().headers()).run(() -> sink.send(message));
             });
         }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.spi.OutboxStore;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,10 +47,11 @@ public final class PoolProbe {
     public static PoolProbe of(OutboxStore store, WorkerThreads threads, LongSupplier nanoClock) {
         // Open Liberty keeps a closed connection until its context ends, so each query runs in a context of its own.
         Executor context = threads.parts();
+        Runnable query = () -> ParentSpan.unsampled().run(() -> store.pending(Set.of()));
         // Queries never overlap, but one may start just before the previous query's thread is idle.
         Executor cachedThread = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_MILLIS, TimeUnit.MILLISECONDS, new SynchronousQueue<>(), threads.retrying());
-        return new PoolProbe(() -> context.execute(() -> store.pending(Set.of())), cachedThread, nanoClock, TIMEOUT);
+        return new PoolProbe(() -> context.execute(query), cachedThread, nanoClock, TIMEOUT);
     }
 
     private boolean isAvailable() {

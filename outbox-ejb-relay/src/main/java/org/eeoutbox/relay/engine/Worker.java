@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.engine;
 
 import java.util.concurrent.Executor;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ final class Worker implements Runnable {
         try {
             working = true;
             while (working) {
-                parts.execute(this::slice);
+                parts.execute(() -> ParentSpan.unsampled().run(this::slice));
                 if (working) {
                     mailbox.await(pause);
                 }

@@ -21,6 +21,7 @@ import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.EventNames;
 import org.eeoutbox.relay.RecoveryLog;
 import org.eeoutbox.relay.RelayLog;
@@ -83,9 +84,11 @@ final class LoggingListener implements RelayListener {
     }
 
     private void logFailure(OutboxEvent row, RelayLog message, String kind, Object... parts) {
-        if (limited(message, kind, parts)) {
-            recoveries.named(row.id());
-        }
+        ParentSpan.of(row.message().headers()).run(() -> {
+            if (limited(message, kind, parts)) {
+                recoveries.named(row.id());
+            }
+        });
     }
 
     /** Returns the suffix of an outage's message, or null if this kind of cause has been logged or is suppressed. */
@@ -182,11 +185,12 @@ final class LoggingListener implements RelayListener {
     }
 
     private void logRecovery(OutboxEvent row, boolean wasNamed) {
-        recoveries.log(
-                wasNamed,
-                names.of(row),
-                EventNames.origin(row.channel()),
-                parkedFor(row).orElse(null));
+        ParentSpan.of(row.message().headers())
+                .run(() -> recoveries.log(
+                        wasNamed,
+                        names.of(row),
+                        EventNames.origin(row.channel()),
+                        parkedFor(row).orElse(null)));
     }
 
     /**

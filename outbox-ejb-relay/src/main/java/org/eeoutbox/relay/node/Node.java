@@ -12,6 +12,7 @@ import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.CommittedShards;
 import org.eeoutbox.relay.cdc.LogStanding;
@@ -150,6 +151,10 @@ public final class Node {
 
     /** Reads the consumers' pauses, and polls the default store or follows the external reader. Blocks while the database does. */
     public void tick() {
+        ParentSpan.unsampled().run(this::poll);
+    }
+
+    private void poll() {
         if (isStopping()) {
             return;
         }
@@ -192,9 +197,11 @@ public final class Node {
     public void report() {
         // A server's pool logs a stack trace for each connection that it cannot open.
         if (!isStopping() && (publishing.isEmpty() || !pace.isFailing())) {
-            delivery.ifPresent(engine -> engine.heartbeat().renewNode());
-            reporter.reportIfDue();
-            metrics.ifPresent(NodeMetrics::refreshMissingConsumers);
+            ParentSpan.unsampled().run(() -> {
+                delivery.ifPresent(engine -> engine.heartbeat().renewNode());
+                reporter.reportIfDue();
+                metrics.ifPresent(NodeMetrics::refreshMissingConsumers);
+            });
         }
     }
 
@@ -206,7 +213,8 @@ public final class Node {
         metrics.ifPresent(NodeMetrics::exportInboxes);
         // The relay has reported the outage. An external reader can also fail for reasons of its own.
         if (publishing.isEmpty() || !pace.isUnreachable()) {
-            cleaning.unlessRunning(() -> parts.retention().forEach(this::clean));
+            ParentSpan.unsampled()
+                    .run(() -> cleaning.unlessRunning(() -> parts.retention().forEach(this::clean)));
         }
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.eeoutbox.internal.host.Threads;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.RelayLog;
 
 /** One run of something that may hang, on a thread that ends with it. Thread-safe. */
@@ -36,7 +37,7 @@ final class BackgroundTask {
         Thread thread = threads.newThread(() -> {
             chore.running = List.of(Thread.currentThread());
             try {
-                work.run();
+                ParentSpan.unsampled().run(work::run);
             } catch (RuntimeException | Error e) {
                 RelayLog.HEARTBEAT_FAILED.log(e);
             } finally {

@@ -1,16 +1,12 @@
 package org.eeoutbox.relay.tracing;
 
-import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
-import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.propagation.TextMapGetter;
-import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +14,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.trace.OpenTelemetryScopes;
+import org.eeoutbox.internal.trace.ParentSpan;
+import org.eeoutbox.internal.trace.Telemetry;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.SendAbortedException;
@@ -29,18 +28,6 @@ import org.eeoutbox.spi.broker.SendAbortedException;
  */
 final class OpenTelemetrySends implements RelayListener {
 
-    private static final TextMapGetter<Map<String, String>> HEADERS = new TextMapGetter<>() {
-        @Override
-        public Iterable<String> keys(Map<String, String> headers) {
-            return headers.keySet();
-        }
-
-        @Override
-        public String get(Map<String, String> headers, String key) {
-            return headers == null ? null : headers.get(key);
-        }
-    };
-
     private final Tracer tracer;
     private final Function<String, Optional<BoundChannel>> channels;
     private final Map<UUID, Span> open = new ConcurrentHashMap<>();
@@ -51,14 +38,18 @@ final class OpenTelemetrySends implements RelayListener {
     }
 
     static Optional<RelayListener> find(Instance<Object> beans, Function<String, Optional<BoundChannel>> channels) {
-        Instance<OpenTelemetry> telemetry = beans.select(OpenTelemetry.class, Default.Literal.INSTANCE);
-        return telemetry.isResolvable()
-                ? Optional.of(new OpenTelemetrySends(telemetry.get().getTracer("org.eeoutbox"), channels))
-                : Optional.empty();
+        return Telemetry.find(beans).map(found -> new OpenTelemetrySends(found.getTracer("org.eeoutbox"), channels));
     }
 
     @Override
     public void sent(OutboxEvent event) {
+        Context context =
+                OpenTelemetryScopes.contextOf(ParentSpan.of(event.message().headers()));
+        SpanContext creation = Span.fromContext(context).getSpanContext();
+        if (creation.isValid() && !creation.isSampled()) {
+            // The span would be a root, which a sampler keeps although it has dropped the request.
+            return;
+        }
         Optional<BoundChannel> to = channels.apply(event.channel());
         String destination = to.map(broker -> broker.destination(event)).orElse(event.channel());
         SpanBuilder builder = tracer.spanBuilder("send " + destination)
@@ -69,9 +60,6 @@ final class OpenTelemetrySends implements RelayListener {
                 .setAttribute("messaging.destination.name", destination)
                 .setAttribute("messaging.message.id", event.id().toString())
                 .setAttribute("messaging.message.body.size", event.message().payloadSize());
-        SpanContext creation = Span.fromContext(W3CTraceContextPropagator.getInstance()
-                        .extract(Context.root(), event.message().headers(), HEADERS))
-                .getSpanContext();
         // Whoever sends what was created before it is a client of the broker; without a creation it is the producer.
         builder.setSpanKind(creation.isValid() ? SpanKind.CLIENT : SpanKind.PRODUCER);
         if (creation.isValid()) {

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.CallObserver;
 import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.spi.Tracing;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,7 +29,7 @@ public final class Spans {
 
     private static <T> Optional<T> find(Supplier<Optional<T>> tracer) {
         try {
-            return Tracing.isOn(Spans.class) ? tracer.get() : Optional.empty();
+            return tracer.get();
         } catch (LinkageError absent) {
             return Optional.empty();
         } catch (RuntimeException e) {

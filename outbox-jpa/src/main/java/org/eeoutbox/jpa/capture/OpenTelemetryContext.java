@@ -6,11 +6,11 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.eeoutbox.internal.trace.Telemetry;
 
 /**
  * A span for the creation of each event, by OpenTelemetry's semantic conventions for messaging. Its context is what the
@@ -27,8 +27,7 @@ final class OpenTelemetryContext implements TraceContext {
     }
 
     static Optional<TraceContext> find(Instance<Object> beans) {
-        Instance<OpenTelemetry> telemetry = beans.select(OpenTelemetry.class, Default.Literal.INSTANCE);
-        return telemetry.isResolvable() ? Optional.of(new OpenTelemetryContext(telemetry.get())) : Optional.empty();
+        return Telemetry.find(beans).map(OpenTelemetryContext::new);
     }
 
     @Override

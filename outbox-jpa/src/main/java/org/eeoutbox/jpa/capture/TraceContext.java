@@ -4,7 +4,6 @@ import jakarta.enterprise.inject.Instance;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.spi.Tracing;
 
 /** The trace that an event belongs to, as headers for its message. Safe for use by several threads. */
 @FunctionalInterface
@@ -25,9 +24,6 @@ interface TraceContext {
 
     /** That of OpenTelemetry, if it is there and on. */
     static TraceContext find(Instance<Object> beans) {
-        if (!Tracing.isOn(TraceContext.class)) {
-            return NONE;
-        }
         try {
             Optional<TraceContext> found = OpenTelemetryContext.find(beans);
             return found.orElse(NONE);

@@ -20,6 +20,8 @@ class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
     private static final Map<String, String> ELSEWHERE = Map.of(
+            "topics/tracing.md",
+            "integration-tests/brokers/tracing AgentKafkaIT",
             "guide/01-getting-started.md",
             "integration-tests/releases GuideIT",
             "guide/08-production.md",

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.batch.BatchableTask;
 import org.eeoutbox.relay.delivery.call.Delivery;
@@ -152,10 +153,10 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
             }
             if (action.givesUp()) {
                 DeliveryJob.Next next = action.is(NextAction.Type.SKIP) ? skip() : nack(failure.cause());
-                subscriber.log().givenUp(name(), action, failure);
+                inTrace(() -> subscriber.log().givenUp(name(), action, failure));
                 return next;
             }
-            delivery.all().filter(ConsumerProgress::isOfLatestRun).forEach(this::logRetry);
+            inTrace(() -> delivery.all().filter(ConsumerProgress::isOfLatestRun).forEach(this::logRetry));
         } else if (subscriber.isPaused()) {
             subscriber.stalls().clear(this);
         } else {
@@ -176,7 +177,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
                     .isPresent()) {
                 window.failed(slot);
                 subscriber.drain().giveUp();
-                subscriber.log().unparked(name(), consumer);
+                inTrace(() -> subscriber.log().unparked(name(), consumer));
             }
         }
     }
@@ -186,6 +187,14 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
                 .filter(action -> !action.givesUp())
                 .ifPresent(action -> action.failure()
                         .ifPresent(failure -> subscriber.log().retrying(name(), progress.consumer(), action, failure)));
+    }
+
+    private void inTrace(Runnable logging) {
+        if (event == null) {
+            logging.run();
+        } else {
+            ParentSpan.of(event.metadata()).run(logging::run);
+        }
     }
 
     private String name() {

@@ -4,6 +4,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RepeatedFailures;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.RecoveryLog;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -30,13 +31,18 @@ final class CallLog {
         this.recoveries = new RecoveryLog(RecoveryLog.RECOVERED, limiter);
     }
 
-    /** Logs a failed call. A requested wait has no stack trace, and does not count towards the rate limit of the method's failures. */
+    /** Logs a failed call in its span, so that a search by the trace's id finds the cause. */
     void failed(Call call, Failure failure) {
+        call.outcome().span().orElseGet(() -> spanOf(call.event())).run(() -> logFailure(call, failure));
+    }
+
+    /** A requested wait has no stack trace, and does not count towards the rate limit of the method's failures. */
+    private void logFailure(Call call, Failure failure) {
         String method = call.method();
         Throwable cause = failure.cause();
         Envelope event = call.event();
         if (cause instanceof TenantException) {
-            noTenant(event, cause);
+            logNoTenant(event, cause);
         } else if (failure.kind() == CallVerdict.Kind.WAIT) {
             String reason = FailureText.withRootCause(cause);
             log(
@@ -70,6 +76,10 @@ final class CallLog {
     }
 
     void noTenant(Envelope event, Throwable problem) {
+        spanOf(event).run(() -> logNoTenant(event, problem));
+    }
+
+    private void logNoTenant(Envelope event, Throwable problem) {
         consumer.countFailure();
         String channel = consumer.channel().name();
         boolean unavailable =
@@ -87,7 +97,9 @@ final class CallLog {
 
     void parked(Envelope event) {
         String channel = consumer.channel().name();
-        log(ConsumerLog.PARKED, consumer.name(), event, null, nameOf(event), channel, consumer.name());
+        spanOf(event)
+                .run(() ->
+                        log(ConsumerLog.PARKED, consumer.name(), event, null, nameOf(event), channel, consumer.name()));
     }
 
     private void log(
@@ -105,8 +117,14 @@ final class CallLog {
         boolean named =
                 event.metadata().attribute("id").filter(recoveries::forget).isPresent();
         if ((named || progress.hasFailed()) && (row == null || !row.isRetry())) {
-            recoveries.log(named, nameOf(event), consumer.channel().name(), consumer.name());
+            spanOf(event)
+                    .run(() -> recoveries.log(
+                            named, nameOf(event), consumer.channel().name(), consumer.name()));
         }
+    }
+
+    private static ParentSpan spanOf(Envelope event) {
+        return ParentSpan.of(event.metadata());
     }
 
     private String nameOf(Envelope event) {

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.eeoutbox.internal.host.Threads;
+import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.engine.WorkerThreads;
 
 /**
@@ -57,7 +58,9 @@ public final class CallThreads {
         this.spare = spare;
         this.factory = factory.retrying();
         for (int i = 0; i < shared() + mostDedicated; i++) {
-            contexts.add(factory.parts());
+            Executor context = factory.parts();
+            // A call has a span of its own. This covers the statements around it, such as those that park its event.
+            contexts.add(work -> context.execute(() -> ParentSpan.unsampled().run(work::run)));
         }
     }
 

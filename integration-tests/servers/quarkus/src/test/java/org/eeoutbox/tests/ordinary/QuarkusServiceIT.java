@@ -40,6 +40,7 @@ class QuarkusServiceIT {
     void start() throws IOException, SQLException {
         service = new QuarkusService(quarkus());
         application = service.start(
+                "quarkus.log.console.format=%d{HH:mm:ss,SSS} %-5p [%c] trace=%X{traceId} %s%e%n",
                 MAPPED + "aggregate=parcel",
                 MAPPED + "type=weighed",
                 MAPPED + "aggregate-id=id",
@@ -155,6 +156,15 @@ class QuarkusServiceIT {
         String trace = application.post("parcels", "id=traced").body();
 
         assertThat(service.awaitEffect("traced")).isEqualTo(trace).doesNotMatch("0+");
+    }
+
+    @Test
+    void aFailureIsLoggedInItsRequestsTrace() {
+        String trace = application.post("parcels", "id=refused&number=-1").body();
+
+        eventually()
+                .untilAsserted(() -> assertThat(application.logText())
+                        .contains("trace=" + trace + " OUTBOX-323", "trace=" + trace + " OUTBOX-217"));
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.OtlpCollector;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Page;
 import org.eeoutbox.tests.Server;
@@ -51,7 +52,7 @@ import org.yaml.snakeyaml.Yaml;
 @RunAsClient
 class WatchIT {
 
-    private static final OtlpReceiver SPANS = new OtlpReceiver();
+    private static final OtlpCollector SPANS = new OtlpCollector();
 
     @ArquillianResource
     URL application;
@@ -102,7 +103,7 @@ class WatchIT {
 
     @AfterAll
     static void stop() {
-        SPANS.stop();
+        SPANS.close();
     }
 
     private void post(String path) throws Exception {
