@@ -20,10 +20,16 @@ public class ConsoleServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
     private static final String API = "api/";
+
+    /**
+     * The policy has no {@code form-action}: Chromium applies it to a submission's redirects, and so would block a login on
+     * another origin. A form cannot be pointed elsewhere, because the templates escape every value and begin each
+     * form's address with the console's own path, which {@code base-uri} keeps on this origin.
+     */
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
                     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
-                            + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+                            + " base-uri 'none'; frame-ancestors 'none'",
             "X-Content-Type-Options", "nosniff",
             "Referrer-Policy", "same-origin",
             "Cache-Control", "no-store");

@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,11 +177,32 @@ final class Pages implements Frontend {
             Backend store = new StoreChoice(backend, html).choose(action, in);
             new ActionPages(store, html, action).submit(in, shownAt);
         } else {
-            Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(action);
-            Backend store = new StoreChoice(backend, html).choose(action, in);
-            warnOfPrivileges(action, store, in);
-            new ActionPages(store, html, action).ask(in);
+            ask(action);
         }
+    }
+
+    /** Shows an action's form. A POST that a login has interrupted also returns here, without its fields. */
+    private void ask(OperatorAction action) {
+        Parameters in = new Parameters(withoutLoginResponse(RequestReader.query(exchange.request))).checkedFor(action);
+        Backend store = new StoreChoice(backend, html).choose(action, in);
+        if (action.parameters().contains(Selection.FIELD)
+                && in.optional(Selection.FIELD).isEmpty()) {
+            html.redirect(Query.EVENTS.path(), "state=quarantined");
+            return;
+        }
+        warnOfPrivileges(action, store, in);
+        new ActionPages(store, html, action).ask(in);
+    }
+
+    /** Removes what an OpenID Connect login may append. Any other unknown parameter could be a misspelt filter, and is rejected. */
+    private static Map<String, String> withoutLoginResponse(Map<String, String> query) {
+        Map<String, String> own = new LinkedHashMap<>(query);
+        if (own.remove("code") != null) {
+            own.remove("state");
+        }
+        own.remove("session_state");
+        own.remove("iss");
+        return own;
     }
 
     @Override

@@ -35,8 +35,8 @@ class AccessTest extends EmbeddedConsole {
             Reply reply = OPERATOR.get(path);
             assertThat(reply.body()).doesNotContain("secret-4711");
             assertThat(reply.header("Content-Security-Policy"))
-                    .contains("default-src 'none'")
-                    .doesNotContain("unsafe");
+                    .contains("default-src 'none'", "base-uri 'none'")
+                    .doesNotContain("unsafe", "form-action");
             assertThat(reply.header("Cache-Control")).isEqualTo("no-store");
         });
     }

@@ -151,7 +151,7 @@ abstract class EmbeddedConsole {
     }
 
     @SuppressWarnings("UnnecessaryAssignment") // Tomcat injects nothing.
-    private static Context deploy(Tomcat tomcat, String path, ConsoleServlet servlet) {
+    static Context deploy(Tomcat tomcat, String path, ConsoleServlet servlet) {
         servlet.backend = new Backend(
                 TABLES.database.as("operator"),
                 TABLES.database.inspectAs("operator"),

@@ -27,6 +27,10 @@ class InputTest extends EmbeddedConsole {
     private static void assertNoMarkup(Reply reply) {
         assertThat(reply.status()).as(reply.body()).isLessThan(500);
         assertThat(reply.html().select("x-text, [a]")).isEmpty();
+        // No content security policy limits where a form sends its fields and the CSRF token.
+        assertThat(reply.html().select("form, [formaction]"))
+                .map(element -> element.attr("action") + element.attr("formaction"))
+                .allMatch(address -> address.startsWith(BASE.getPath()));
     }
 
     @ParameterizedTest

@@ -124,8 +124,7 @@ function replace(old, fresh) {
   [...fresh.querySelectorAll("a, .scroll")].find((element) => identity(element) === focused)?.focus({ preventScroll: true });
 }
 
-async function update() {
-  const response = await fetch(location.origin + location.pathname + location.search, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+async function update(response) {
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   if (!page.getElementById("live")) {
     throw new Error(`The response (${response.status}) is not the overview`);
@@ -137,7 +136,15 @@ async function update() {
 async function refresh() {
   if (byId("refresh").checked && !document.hidden) {
     try {
-      await update();
+      const address = location.origin + location.pathname + location.search;
+      const response = await fetch(address, { redirect: "manual", signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+      if (response.type === "opaqueredirect") {
+        // The session has ended. Only a navigation can follow a login, and a further refresh would start another one.
+        byId("stale").hidden = false;
+        location.reload();
+        return;
+      }
+      await update(response);
       byId("stale").hidden = true;
     } catch (error) {
       console.warn(error);
