@@ -140,16 +140,33 @@ final class EventWriter {
 
     /** The first of the drawn sequences of each aggregate. */
     private Map<Aggregate, Long> advanceCounters(SortedMap<Aggregate, Integer> counts) {
-        Map<Aggregate, Long> first = new HashMap<>();
+        Map<Aggregate, Long> last = new HashMap<>();
         List<Counter> increments = new ArrayList<>();
         counts.forEach((aggregate, count) -> increments.add(increment(aggregate, count)));
         for (List<Counter> some : chunks(increments, increment -> 0)) {
             for (Counter counter : dialect.advanceCounters(sql, some)) {
-                Aggregate aggregate = new Aggregate(counter.channel(), counter.type(), counter.id());
-                first.put(aggregate, counter.value() - counts.get(aggregate) + 1);
+                last.put(new Aggregate(counter.channel(), counter.type(), counter.id()), counter.value());
             }
         }
+        Map<Aggregate, Long> first = new HashMap<>();
+        counts.forEach((aggregate, count) -> {
+            Long value = last.get(aggregate);
+            if (value == null) {
+                throw changedKey(aggregate);
+            }
+            first.put(aggregate, value - count + 1);
+        });
         return first;
+    }
+
+    /** The message omits the ID, which may be personal data. */
+    private OutboxCaptureException changedKey(Aggregate aggregate) {
+        String cause = dialect.encodingProblem(verbatim)
+                .map(problem -> "The application's connections " + problem)
+                .orElse("Check that the connection's encoding is UTF-8, and that the ID is valid Unicode.");
+        return new OutboxCaptureException("The transaction is rolled back: the key of an aggregate of type '"
+                + aggregate.type() + "' on channel '" + aggregate.channel()
+                + "' was changed on its way to the database and back. " + cause);
     }
 
     private void insert(List<PendingEvent> events, Map<PendingEvent, Long> sequences) {

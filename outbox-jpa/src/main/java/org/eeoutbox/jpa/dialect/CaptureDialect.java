@@ -131,4 +131,17 @@ public interface CaptureDialect {
     default Optional<String> advice(Connection connection) throws SQLException {
         return Optional.empty();
     }
+
+    /**
+     * Names the connection's character set and the fix, if it lacks characters that the tables can store. The text continues
+     * a sentence that begins with "The connections".
+     */
+    default Optional<String> encodingProblem(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
+    /** Like {@link #encodingProblem(Connection)}, within the application's transaction. */
+    default Optional<String> encodingProblem(CallerSql sql) {
+        return Optional.empty();
+    }
 }

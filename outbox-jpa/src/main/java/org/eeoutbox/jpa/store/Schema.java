@@ -2,9 +2,11 @@ package org.eeoutbox.jpa.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -282,14 +284,29 @@ public final class Schema {
     }
 
     /**
-     * Looks at how the connections of the data source are set up.
+     * Looks at how the connections of the data source, and those of the relay's own, are set up.
      *
      * @return what should be changed, and why; empty if nothing
      * @throws OutboxConfigurationException as {@link #dialect()}
      * @throws OutboxStoreException if the database cannot be reached
      */
     public Optional<String> advice() {
-        return withConnection(dataSource, dialect()::advice);
+        Dialect found = dialect();
+        List<String> advice = new ArrayList<>();
+        withConnection(dataSource, connection -> {
+            found.advice(connection).ifPresent(advice::add);
+            found.encodingProblem(connection)
+                    .ifPresent(problem -> advice.add("The application's connections " + problem));
+            return true;
+        });
+        separateRelay()
+                .flatMap(pool -> withConnection(pool, found::encodingProblem))
+                .ifPresent(problem -> advice.add("The relay's connections " + problem));
+        return advice.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", advice));
+    }
+
+    private synchronized Optional<DataSource> separateRelay() {
+        return Optional.ofNullable(relay).filter(pool -> TimedSource.poolOf(pool) != TimedSource.poolOf(dataSource));
     }
 
     /** Whether the data source supplies a connection that works and can write. Blocks while its pool is exhausted. */

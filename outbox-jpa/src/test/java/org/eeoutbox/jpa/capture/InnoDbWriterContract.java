@@ -60,6 +60,19 @@ abstract class InnoDbWriterContract extends WriterContract {
                 .hasMessageContaining("Retry the whole transaction");
     }
 
+    /** MariaDB's driver rejects {@code SET NAMES latin1}, but does not notice this variable. */
+    @Test
+    void anIdThatTheConnectionChangesFailsWithItsCharacterSet() throws SQLException {
+        Schema schema = deployed(application());
+        try (Connection connection = application().getConnection()) {
+            Sql.verbatim(connection).execute("SET character_set_connection = latin1");
+
+            assertThatThrownBy(() -> write(connection, schema, message("Иван"), message("Олег")))
+                    .isInstanceOf(OutboxCaptureException.class)
+                    .hasMessageContaining("latin1");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "outbox_application, SELECT payload FROM outbox_event",

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.GregorianCalendar;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,12 +58,19 @@ public abstract class InnoDbDialect implements Dialect {
         return definition(names, sql.replace("CURRENT_TIMESTAMP", "UTC_TIMESTAMP(6)"));
     }
 
-    /** The tables are utf8mb4, but a pool's {@code SET NAMES utf8} limits its connections to three bytes for a character. */
     @Override
     public Set<Integer> lacking(Sql sql, Set<Integer> characters) throws SQLException {
-        Set<Integer> wide = new HashSet<>(characters);
-        wide.removeIf(Character::isBmpCodePoint);
-        return wide.isEmpty() || sql.strings("SELECT @@character_set_client").contains("utf8mb4") ? Set.of() : wide;
+        return ConnectionCharsets.of(sql).lacking(sql, characters);
+    }
+
+    @Override
+    public Optional<String> encodingProblem(Connection connection) throws SQLException {
+        return ConnectionCharsets.of(Sql.verbatim(connection)).problem();
+    }
+
+    @Override
+    public Optional<String> encodingProblem(CallerSql sql) {
+        return ConnectionCharsets.of(sql).problem();
     }
 
     @Override
