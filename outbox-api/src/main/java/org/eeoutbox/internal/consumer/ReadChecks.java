@@ -31,4 +31,14 @@ public interface ReadChecks {
     default List<Mistake> readMistakes(Type type, Config config) {
         return List.of();
     }
+
+    /**
+     * Finds what JSON-B reads correctly only on some nodes. No set of defaults rejects it.
+     *
+     * @param type the consumer's class
+     * @return one message for each such property, with the fix
+     */
+    default List<String> readWarnings(Type type) {
+        return List.of();
+    }
 }

@@ -45,6 +45,7 @@ final class ParameterChecks {
     private final IncomingReader connectors;
     private final Map<Use, List<String>> problems = new HashMap<>();
     private final Map<String, String> firstConsumerByProblem = new LinkedHashMap<>();
+    private final Map<String, String> firstChannelByWarning = new LinkedHashMap<>();
     private final Map<Type, String> firstChannelByForeignType = new LinkedHashMap<>();
 
     ParameterChecks(Mapping mapping, IncomingReader connectors) {
@@ -106,6 +107,10 @@ final class ParameterChecks {
                             .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
             if (!(ownEvent && mapping.writesWithJsonb())) {
                 firstChannelByForeignType.putIfAbsent(type, plan.channel());
+                // An application's own event is checked where it is fired.
+                mapping.jsonb()
+                        .readWarnings(type)
+                        .forEach(warning -> firstChannelByWarning.putIfAbsent(warning, plan.channel()));
             }
             return mapping.jsonb().readProblems(type, ownEvent && mapping.writesWithJsonb());
         } catch (RuntimeException | LinkageError e) {
@@ -129,6 +134,10 @@ final class ParameterChecks {
                 LOG.log(Level.WARNING, "OUTBOX-108 {0}", message);
             }
         });
+        firstChannelByWarning.forEach((warning, channel) -> LOG.log(
+                Level.WARNING,
+                "OUTBOX-108 {0}",
+                "A consumer of channel '" + channel + "' may not get its events as they were sent. " + warning));
         refused.attempt(() -> Mistake.report(mistakes(config), config));
         refused.throwIfAny();
     }

@@ -61,7 +61,9 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
                 .flatMap(type -> Stream.ofNullable(FORMAT_MODULES.get(type.getName())))
                 .map(module -> "JSON-B cannot write the generated class " + eventClass.getName() + ". Add org.eeoutbox:"
                         + module + " to the application.");
-        return Stream.concat(generated, writer.refusals(eventClass).stream()).toList();
+        return Stream.of(generated, writer.refusals(eventClass).stream(), writer.localeWarnings(eventClass).stream())
+                .flatMap(messages -> messages)
+                .toList();
     }
 
     /**

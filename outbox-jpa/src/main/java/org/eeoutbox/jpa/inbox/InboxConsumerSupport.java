@@ -90,6 +90,11 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
+    public List<String> readWarnings(Type type) {
+        return reader.readWarnings(type);
+    }
+
+    @Override
     public List<UnmatchedProperties> compare(byte[] payload, Type type) {
         return RenameSearch.run(JsonText.of(payload), type);
     }

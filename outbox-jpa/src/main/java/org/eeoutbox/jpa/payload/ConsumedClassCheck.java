@@ -46,6 +46,7 @@ final class ConsumedClassCheck {
     private final Set<Type> visited = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<Class<?>> withoutProblems = new LinkedHashSet<>();
+    private final Set<Class<?>> beans = new LinkedHashSet<>();
     private final Set<Class<?>> enumKeys = new LinkedHashSet<>();
 
     private ConsumedClassCheck(boolean johnzon, boolean writtenByJsonb) {
@@ -57,6 +58,13 @@ final class ConsumedClassCheck {
         ConsumedClassCheck check = new ConsumedClassCheck(johnzon, writtenByJsonb);
         check.visit(type, Map.of());
         return List.copyOf(check.problems);
+    }
+
+    /** The classes whose properties JSON-B sets when it reads a type. */
+    static Set<Class<?>> parts(Type type, boolean johnzon) {
+        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, /* writtenByJsonb= */ true);
+        check.visit(type, Map.of());
+        return check.beans;
     }
 
     /** Finds the {@link ReadDifferences} of those parts of another producer's event that have no {@link #problems}. */
@@ -142,6 +150,7 @@ final class ConsumedClassCheck {
     }
 
     private void visitBean(Class<?> type, Map<Type, Argument> arguments) {
+        beans.add(type);
         Collection<ReadProperty> properties = ReadProperty.of(type);
         if (hasOwnVisibility(type)) {
             for (ReadProperty property : properties) {

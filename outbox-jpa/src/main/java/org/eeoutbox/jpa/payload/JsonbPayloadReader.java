@@ -4,8 +4,10 @@ import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxPayloadException;
@@ -81,6 +83,18 @@ public final class JsonbPayloadReader implements ReadChecks {
         return johnzon && JohnzonRules.needsJohnzon(type)
                 ? List.of()
                 : ConsumedClassCheck.mistakes(type, johnzon, config);
+    }
+
+    /** Finds the formats of a consumer's class that depend on the JVM's default locale. */
+    @Override
+    public List<String> readWarnings(Type type) {
+        Set<Class<?>> parts = ConsumedClassCheck.parts(type, johnzon);
+        List<String> warnings = new ArrayList<>();
+        parts.forEach(part -> warnings.addAll(LocaleFormats.ofNumbers(part)));
+        if (johnzon && readersOf(type).get(0).equals(standard)) {
+            warnings.addAll(LocaleFormats.ofDates(parts));
+        }
+        return warnings;
     }
 
     /** Johnzon also fails on payloads that fit, such as that of a record with a renamed component. */

@@ -125,6 +125,15 @@ public final class JsonbPayloadWriter {
                 .toList();
     }
 
+    /** Finds the date patterns of a class that Johnzon would write in the JVM's default locale. */
+    public List<String> localeWarnings(Class<?> eventClass) {
+        boolean byYasson = !johnzon
+                || (yasson != null
+                        && JohnzonRules.lostRecordIn(eventClass).isPresent()
+                        && !JohnzonRules.needsJohnzon(eventClass));
+        return byYasson ? List.of() : LocaleFormats.ofDates(ReadPlan.partsOf(eventClass));
+    }
+
     private String refusal(Class<?> eventClass, Class<?> lost) {
         String fix = yasson == null
                 ? JohnzonRules.ADD_YASSON

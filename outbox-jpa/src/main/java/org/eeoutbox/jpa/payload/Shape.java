@@ -95,6 +95,7 @@ final class Shape {
             initialValues = new InitialValues(type, properties);
             if (!customised) {
                 warnings.addAll(UnpairedAnnotations.of(type, properties, exposed));
+                warnings.addAll(LocaleFormats.ofNumbers(type));
             }
         }
         EventClasses.hierarchy(type).stream()

@@ -137,7 +137,8 @@ final class WriteDifferences {
             } else if (jacksonName(annotation).equals("JsonFormat") && changesFormat(annotation, property)) {
                 found.add(
                         ignored,
-                        "give " + property.name + " a @JsonbDateFormat, @JsonbNumberFormat or @JsonbTypeAdapter");
+                        "give " + property.name + " a @JsonbDateFormat or @JsonbNumberFormat with "
+                                + LocaleFormats.ENGLISH + ", or a @JsonbTypeAdapter");
             }
         }
     }

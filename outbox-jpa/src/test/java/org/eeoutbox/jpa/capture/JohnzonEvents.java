@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.bind.adapter.JsonbAdapter;
+import jakarta.json.bind.annotation.JsonbDateFormat;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbVisibility;
@@ -14,6 +15,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +31,19 @@ public final class JohnzonEvents {
     private static final BigDecimal TOTAL = new BigDecimal("19.99");
 
     private JohnzonEvents() {}
+
+    public static class NamedMonth {
+        @JsonbDateFormat("d MMM yyyy")
+        public LocalDate day = LocalDate.EPOCH;
+    }
+
+    public static class FixedDates {
+        @JsonbDateFormat(value = "d MMM yyyy", locale = "en")
+        public LocalDate named = LocalDate.EPOCH;
+
+        @JsonbDateFormat("yyyy-MM-dd 'at noon'")
+        public LocalDate numeric = LocalDate.EPOCH;
+    }
 
     /** An event of the class with this simple name. */
     static Object named(String name) throws ReflectiveOperationException {

@@ -69,6 +69,15 @@ class JohnzonTest {
         LOG.setFilter(null);
     }
 
+    @Test
+    void aDatePatternWithNamesNeedsALocale() throws Exception {
+        withYasson.fire("FixedDates");
+        assertThat(warnings).isEmpty();
+
+        withYasson.fire("NamedMonth");
+        assertThat(warnings).singleElement().asString().contains("NamedMonth.day", "@JsonbDateFormat", "locale = ");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Placed     | {"orderId":"123e4567-e89b-12d3-a456-426614174000","total":19.99}

@@ -26,7 +26,7 @@ public class WithoutInbox {
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
                     case "readProblems" ->
                         JsonbPayloadSerializer.reader().readProblems((Type) arguments[0], (boolean) arguments[1]);
-                    case "compare" -> List.of();
+                    case "compare", "readWarnings" -> List.of();
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;
                 });

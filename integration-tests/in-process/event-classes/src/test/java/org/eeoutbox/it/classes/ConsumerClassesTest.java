@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.bind.annotation.JsonbNumberFormat;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the deployment and the contract test report about the classes that consumers take. */
 class ConsumerClassesTest {
@@ -101,6 +104,16 @@ class ConsumerClassesTest {
     }
 
     @ApplicationScoped
+    public static class Formatted {
+        public record Price(@JsonbNumberFormat("#0.00") BigDecimal amount) {}
+
+        public record Offer(List<Price> prices) {}
+
+        @Incoming("payments")
+        public void on(Offer offer) {}
+    }
+
+    @ApplicationScoped
     public static class OwnDeserializer implements PayloadDeserializer {
         @Override
         public Object deserialize(byte[] payload, Type type) {
@@ -161,6 +174,19 @@ class ConsumerClassesTest {
     void theNamedKeyTurnsTheFailureIntoAWarning() throws Exception {
         deploy(WITH_JSONB, Map.of("outbox.payload.strict-consumers", "false"), Billing.class, Batches.class);
         assertThat(WARNINGS).singleElement().asString().contains("@JsonProperty on cents");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "5"})
+    void aNumberFormatWithoutALocaleIsOnlyAWarning(String defaults) throws Exception {
+        deploy(WITH_JSONB, Map.of("outbox.defaults", defaults), Formatted.class);
+        assertThat(WARNINGS).singleElement().asString().contains("'payments'", "Price.amount", "locale = ");
+    }
+
+    @Test
+    void aNumberFormatThatJacksonIgnoresNeedsNoLocale() throws Exception {
+        deploy(WITH_JACKSON, Map.of(), Formatted.class);
+        assertThat(WARNINGS).noneMatch(warning -> warning.contains("locale"));
     }
 
     @Test

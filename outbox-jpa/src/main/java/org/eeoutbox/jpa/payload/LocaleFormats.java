@@ -1,0 +1,176 @@
+package org.eeoutbox.jpa.payload;
+
+import jakarta.json.bind.annotation.JsonbDateFormat;
+import jakarta.json.bind.annotation.JsonbNumberFormat;
+import jakarta.json.bind.annotation.JsonbTypeSerializer;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Member;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Types;
+
+/**
+ * Finds the JSON-B formats that follow the JVM's default locale, so that one node may misread what another has written. These
+ * are only warnings, and the outbox sets no locale itself, because that would misread the payloads that are already stored.
+ */
+final class LocaleFormats {
+
+    /** The argument that our advice adds to a format. */
+    static final String ENGLISH = "locale = \"en\"";
+
+    private static final Set<Class<?>> OPTIONAL_NUMBERS =
+            Set.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
+
+    /** The letters for names, such as those of months and zones, and for weeks, whose first day differs by country. */
+    private static final Pattern LOCALIZED_LETTERS = Pattern.compile("MMM|LLL|QQQ|qqq|[GEecaBzvOYwW]|(?<!Z)ZZZZ(?!Z)");
+
+    private LocaleFormats() {}
+
+    /** A message for each number format without a locale, in the class's own and inherited properties. */
+    static List<String> ofNumbers(Class<?> type) {
+        List<String> warnings = new ArrayList<>();
+        for (Mapped property : properties(type)) {
+            if (isNumber(valueClass(property.type()))
+                    && property.formats(JsonbNumberFormat.class).stream()
+                            .anyMatch(format -> format.locale().equals(JsonbNumberFormat.DEFAULT_LOCALE))) {
+                warnings.add(message(
+                        "@JsonbNumberFormat", property, "may fail or read another number, such as 19 for \"19,99\""));
+            }
+        }
+        return warnings;
+    }
+
+    /** A message for each date pattern that needs a locale. Only for Johnzon, since Yasson ignores the default locale for dates. */
+    static List<String> ofDates(Collection<Class<?>> classes) {
+        List<String> warnings = new ArrayList<>();
+        for (Class<?> type : classes) {
+            for (Mapped property : properties(type)) {
+                if (isDate(Types.raw(property.type()))
+                        && property.formats(JsonbDateFormat.class).stream().anyMatch(LocaleFormats::needsLocale)) {
+                    warnings.add(message("@JsonbDateFormat", property, "may fail or read another date"));
+                }
+            }
+        }
+        return warnings;
+    }
+
+    private static String message(String annotation, Mapped property, String effect) {
+        return "The " + annotation + " of " + property.owner().getName() + "." + property.name() + " has no locale, so"
+                + " JSON-B uses the JVM's default, and a node with another one " + effect + ". Give the annotation the"
+                + " locale in which the existing payloads were written, such as " + ENGLISH + ".";
+    }
+
+    private static boolean needsLocale(JsonbDateFormat format) {
+        String pattern = format.value();
+        return format.locale().equals(JsonbDateFormat.DEFAULT_LOCALE)
+                && !pattern.equals(JsonbDateFormat.DEFAULT_FORMAT)
+                && !pattern.equals(JsonbDateFormat.TIME_IN_MILLIS)
+                && LOCALIZED_LETTERS.matcher(pattern.replaceAll("'[^']*'", " ")).find();
+    }
+
+    /** The properties that JSON-B writes or reads by its default mapping. */
+    private static List<Mapped> properties(Class<?> type) {
+        if (Shape.isLibrary(type) || type.isEnum()) {
+            return List.of();
+        }
+        try {
+            return findProperties(type);
+        } catch (TypeNotPresentException | LinkageError e) {
+            // The class names an absent optional dependency, which must not fail its events.
+            return List.of();
+        }
+    }
+
+    private static List<Mapped> findProperties(Class<?> type) {
+        Map<String, Property> written = new HashMap<>();
+        Property.of(type).stream().filter(Property::isVisible).forEach(each -> written.put(each.name, each));
+        List<Mapped> mapped = new ArrayList<>();
+        for (ReadProperty property : ReadProperty.of(type)) {
+            Property visible = written.get(property.name);
+            Type declared = visible != null ? visible.type() : property.type;
+            if (declared != null
+                    && !property.isTransient()
+                    && !property.isConverted()
+                    && !property.has(JsonbTypeSerializer.class)) {
+                Class<?> owner = Stream.<Member>of(
+                                property.field, visible == null ? null : visible.getter, property.setter)
+                        .flatMap(Stream::ofNullable)
+                        .findFirst()
+                        .<Class<?>>map(Member::getDeclaringClass)
+                        .orElse(type);
+                mapped.add(new Mapped(owner, property.name, declared, property.annotations));
+            }
+        }
+        return mapped;
+    }
+
+    /** JSON-B passes a number format on to the values of an array, an optional and a map, but not to those of a collection. */
+    private static Class<?> valueClass(Type type) {
+        Class<?> raw = Types.raw(type);
+        if (raw.isArray()) {
+            return valueClass(raw.getComponentType());
+        }
+        if (type instanceof ParameterizedType generic && (raw == Optional.class || Map.class.isAssignableFrom(raw))) {
+            Type[] arguments = generic.getActualTypeArguments();
+            return valueClass(arguments[arguments.length - 1]);
+        }
+        return raw;
+    }
+
+    /** An {@code Object}, which also stands for a type variable, may hold a number. */
+    private static boolean isNumber(Class<?> type) {
+        return Number.class.isAssignableFrom(type)
+                || type == Object.class
+                || OPTIONAL_NUMBERS.contains(type)
+                || (type.isPrimitive() && type != boolean.class && type != char.class);
+    }
+
+    private static boolean isDate(Class<?> type) {
+        return TemporalAccessor.class.isAssignableFrom(type)
+                || Date.class.isAssignableFrom(type)
+                || Calendar.class.isAssignableFrom(type);
+    }
+
+    /**
+     * One property.
+     *
+     * @param owner the class that declares it
+     * @param annotations those of its field, accessors and creator parameter
+     */
+    private record Mapped(Class<?> owner, String name, Type type, List<Annotation> annotations) {
+
+        /** The property's own annotations of a kind, or else the nearest one around it. */
+        <A extends Annotation> List<A> formats(Class<A> kind) {
+            List<A> own = annotations.stream()
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .toList();
+            if (!own.isEmpty()) {
+                return own;
+            }
+            List<AnnotatedElement> around = new ArrayList<>(List.of(owner));
+            around.addAll(List.of(owner.getInterfaces()));
+            around.add(owner.getPackage());
+            return around.stream()
+                    .flatMap(each -> Stream.ofNullable(each.getAnnotation(kind)))
+                    .limit(1)
+                    .toList();
+        }
+    }
+}
