@@ -12,6 +12,17 @@
       <property name="eclipselink.jdbc.batch-writing" value="JDBC"/>
       <property name="hibernate.jdbc.batch_size" value="50"/>
       <property name="hibernate.order_inserts" value="true"/>
+      <property name="hibernate.order_updates" value="true"/>
+    </properties>
+  </persistence-unit>
+  <persistence-unit name="versioned" transaction-type="RESOURCE_LOCAL">
+    <class>org.eeoutbox.jpa.provider.HibernateIncrementsTest$Ticket</class>
+    <exclude-unlisted-classes>true</exclude-unlisted-classes>
+    <validation-mode>NONE</validation-mode>
+    <properties>
+      <property name="jakarta.persistence.schema-generation.database.action" value="create"/>
+      <property name="hibernate.jdbc.batch_size" value="50"/>
+      <property name="hibernate.order_updates" value="true"/>
     </properties>
   </persistence-unit>
   <persistence-unit name="multitenant" transaction-type="RESOURCE_LOCAL">

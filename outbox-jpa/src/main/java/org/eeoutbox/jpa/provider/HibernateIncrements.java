@@ -24,6 +24,8 @@ final class HibernateIncrements {
                 Reflection.call(process, "doBeforeTransactionCompletion", session);
             }
         }
+        // With hibernate.jdbc.batch_size, the updates have only been added to a JDBC batch, and hold no lock yet.
+        Reflection.call(Reflection.get(session, "getJdbcCoordinator"), "executeBatch");
     }
 
     static Collection<?> queue(Object session) throws ReflectiveOperationException {

@@ -56,6 +56,13 @@ final class Servers {
         return process;
     }
 
+    /** Turns on JDBC batching and ordered statements for every persistence unit of the server. */
+    static WildFly withJdbcBatching(WildFly server) {
+        return server.systemProperty("hibernate.jdbc.batch_size", "50")
+                .systemProperty("hibernate.order_inserts", "true")
+                .systemProperty("hibernate.order_updates", "true");
+    }
+
     static AppServer wildFly(WildFly server, Path directory, List<Application> applications, String cacheMode)
             throws IOException {
         for (Application each : applications) {

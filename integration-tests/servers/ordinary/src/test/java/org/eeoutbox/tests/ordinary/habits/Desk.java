@@ -104,6 +104,17 @@ public class Desk {
             changed.fire(new Changed(id));
         }
 
+        /** Fires an event for each aggregate, and edits the ticket unless the lock increments its version. */
+        @Transactional
+        public void lockAndFire(String id, LockModeType lock, List<String> aggregates, Runnable meanwhile) {
+            Ticket ticket = em.find(Ticket.class, id, lock);
+            if (lock == LockModeType.NONE || lock == LockModeType.OPTIMISTIC) {
+                ticket.edits++;
+            }
+            meanwhile.run();
+            aggregates.forEach(aggregate -> changed.fire(new Changed(aggregate)));
+        }
+
         /** Another transaction changes the ticket first. */
         @Transactional
         public void loseConflict(String id, LockModeType lock, Runnable other) {
@@ -169,6 +180,21 @@ public class Desk {
     @Path("conflict")
     public String conflict(@QueryParam("id") String id, @QueryParam("lock") LockModeType lock) {
         return outcome(() -> service.loseConflict(id, lock, () -> service.edit(id)));
+    }
+
+    /** With {@code conflict}, another transaction changes the ticket before this one commits. */
+    @POST
+    @Path("lock")
+    public String lock(
+            @QueryParam("id") String id,
+            @QueryParam("lock") LockModeType lock,
+            @QueryParam("aggregate") List<String> aggregates,
+            @QueryParam("conflict") boolean conflict) {
+        return outcome(() -> service.lockAndFire(id, lock, aggregates, () -> {
+            if (conflict) {
+                service.edit(id);
+            }
+        }));
     }
 
     private static String outcome(Runnable request) {
