@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds a JDK for a server that needs a newer one than the build. */
 @NullMarked
-final class Jdks {
+public final class Jdks {
     private static final String PROPERTY = "outbox.tests.jdk";
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
@@ -22,7 +22,7 @@ final class Jdks {
     }
 
     /** The home of the JDK that the system property names, or else of the first installed one that is new enough. */
-    static Path atLeast(int release) throws IOException {
+    public static Path atLeast(int release) throws IOException {
         String configured = System.getProperty(PROPERTY);
         List<Path> candidates = configured == null ? installed() : List.of(Path.of(configured));
         for (Path home : candidates) {

@@ -36,6 +36,12 @@ public final class PayaraMicroBuilder {
         return this;
     }
 
+    /** Runs the server on the JDK with this home. Call it after {@link #version7}. */
+    public PayaraMicroBuilder jdk(Path home) {
+        jdk = home;
+        return this;
+    }
+
     /**
      * Keeps the server's files, its log among them.
      *

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The lz4 that users' builds get with the POMs of the last commit. Needs {@code gradle} on the PATH. */
-class Lz4VersionIT {
+/** The lz4 and zstd that users' builds get with the POMs of the last commit. Needs {@code gradle} on the PATH. */
+class CodecVersionsIT {
     private static final String VERSION = System.getProperty("outbox.tests.version");
 
     private static Maven maven;
-    private static String patched;
+    private static String lz4;
+    private static String zstd;
 
     @TempDir
     Path project;
@@ -41,10 +42,16 @@ class Lz4VersionIT {
                 "-pl",
                 "starters/standard,starters/payara",
                 "-am");
-        patched = Pattern.compile("<lz4.version>([^<]+)")
-                .matcher(Files.readString(clone.resolve("pom.xml")))
+        String pom = Files.readString(clone.resolve("pom.xml"));
+        lz4 = patchedJar(pom, "lz4.version", "lz4-java");
+        zstd = patchedJar(pom, "zstd.version", "zstd-jni");
+    }
+
+    private static String patchedJar(String pom, String property, String artifact) {
+        return Pattern.compile("<" + property + ">([^<]+)")
+                .matcher(pom)
                 .results()
-                .map(version -> "lz4-java-" + version.group(1) + ".jar")
+                .map(version -> artifact + "-" + version.group(1) + ".jar")
                 .findFirst()
                 .orElseThrow();
     }
@@ -52,7 +59,7 @@ class Lz4VersionIT {
     @ParameterizedTest
     @ValueSource(strings = {"outbox-starter", "outbox-starter-payara", "outbox-kafka"})
     void mavenGetsThePatchedVersion(String module) throws IOException {
-        assertThat(lz4OfMaven(module, "")).containsExactly(patched);
+        assertThat(codecsOfMaven(module, "")).containsExactlyInAnyOrder(lz4, zstd);
     }
 
     @ParameterizedTest
@@ -61,10 +68,10 @@ class Lz4VersionIT {
         String client = "<dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>"
                 + "<version>4.4.0</version></dependency>";
 
-        assertThat(lz4OfMaven(module, client)).containsExactly(patched);
+        assertThat(codecsOfMaven(module, client)).containsExactlyInAnyOrder(lz4, zstd);
     }
 
-    private List<String> lz4OfMaven(String module, String dependency) throws IOException {
+    private List<String> codecsOfMaven(String module, String dependency) throws IOException {
         Files.writeString(project.resolve("pom.xml"), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
@@ -79,19 +86,19 @@ class Lz4VersionIT {
         maven.run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
 
         return Stream.of(project.resolve("target/dependency").toFile().list())
-                .filter(jar -> jar.startsWith("lz4"))
+                .filter(jar -> jar.startsWith("lz4") || jar.startsWith("zstd"))
                 .toList();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"outbox-starter", "outbox-starter-payara"})
     void gradleGetsThePatchedVersionUnlessItPinsAnOlderClient(String module) throws IOException {
-        assertThat(lz4OfGradlesWar(module, "")).containsExactly(patched);
-        assertThat(lz4OfGradlesWar(module, "implementation 'org.apache.kafka:kafka-clients:3.9.1!!'"))
-                .containsExactly("lz4-java-1.8.0.jar");
+        assertThat(codecsOfGradlesWar(module, "")).containsExactlyInAnyOrder(lz4, zstd);
+        assertThat(codecsOfGradlesWar(module, "implementation 'org.apache.kafka:kafka-clients:3.9.1!!'"))
+                .containsExactlyInAnyOrder("lz4-java-1.8.0.jar", zstd);
     }
 
-    private List<String> lz4OfGradlesWar(String module, String dependency) throws IOException {
+    private List<String> codecsOfGradlesWar(String module, String dependency) throws IOException {
         Files.writeString(project.resolve("settings.gradle"), "rootProject.name = 'shop'");
         Files.writeString(project.resolve("build.gradle"), """
                 plugins { id 'war' }
@@ -108,7 +115,7 @@ class Lz4VersionIT {
         try (ZipFile war = new ZipFile(project.resolve("build/libs/shop.war").toFile())) {
             return war.stream()
                     .map(entry -> entry.getName().replace("WEB-INF/lib/", ""))
-                    .filter(jar -> jar.startsWith("lz4"))
+                    .filter(jar -> jar.startsWith("lz4") || jar.startsWith("zstd"))
                     .toList();
         }
     }
