@@ -68,7 +68,7 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
-          <groupId>org.apache.activemq</groupId>
+          <groupId>org.apache.artemis</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
