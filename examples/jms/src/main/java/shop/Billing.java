@@ -6,8 +6,6 @@ import jakarta.ejb.MessageDriven;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
@@ -17,15 +15,13 @@ import jakarta.persistence.PersistenceContext;
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue")
         })
 public class Billing implements MessageListener {
-    private static final Jsonb JSON = JsonbBuilder.create();
-
     @PersistenceContext
     EntityManager em;
 
     @Override
     public void onMessage(Message message) {
         try {
-            em.persist(Invoice.of(JSON.fromJson(message.getBody(String.class), OrderPlaced.class)));
+            em.persist(Invoice.of(OrderPlaced.parse(message.getBody(String.class))));
         } catch (JMSException e) {
             throw new EJBException(e);
         }

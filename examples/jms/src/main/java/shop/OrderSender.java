@@ -5,13 +5,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 
 @ApplicationScoped
 public class OrderSender {
-    private static final Jsonb JSON = JsonbBuilder.create();
-
     @Inject
     JMSContext jms;
 
@@ -19,6 +15,6 @@ public class OrderSender {
     Queue orders;
 
     public void send(OrderPlaced order) {
-        jms.createProducer().send(orders, JSON.toJson(order));
+        jms.createProducer().send(orders, order.toText());
     }
 }

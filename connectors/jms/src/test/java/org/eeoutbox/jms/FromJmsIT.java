@@ -1,5 +1,7 @@
 package org.eeoutbox.jms;
 
+import java.util.stream.Collectors;
+import org.eeoutbox.lab.JmsExample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,15 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows "From a JMS send to the outbox", from the unchanged example on. */
 class FromJmsIT {
 
-    private static final Path EXAMPLE = Path.of("../../examples/jms/src/main");
-    private static final Markdown PAGE = Markdown.page("docs/guide/from-jms.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    private final Map<String, String> sources = new TreeMap<>();
-    private String unit;
+    private JmsExample example;
     private String settings = "";
     private String queues;
     private AppServer server;
@@ -58,7 +57,7 @@ class FromJmsIT {
                 .configuration("standalone-full.xml")
                 .scanOften()
                 .start();
-        follow(block("connection-factory"));
+        follow("connection-factory");
         assertThat(server.logText()).doesNotContain("OUTBOX-503");
 
         queues = """
@@ -80,51 +79,35 @@ class FromJmsIT {
     @Test
     void onPayaraServer() throws Exception {
         server = GlassFishDomain.payaraServer(directory).start();
-        follow("");
+        follow();
     }
 
-    private void follow(String serverSettings) throws Exception {
-        try (Stream<Path> files = Files.list(EXAMPLE.resolve("java/shop"))) {
-            for (Path file : files.toList()) {
-                sources.put(file.getFileName().toString(), Files.readString(file));
-            }
-        }
-        unit = Files.readString(EXAMPLE.resolve("resources/META-INF/persistence.xml"));
-        deployAndOrder();
+    /** Each of the arguments selects a further block of settings. */
+    private void follow(String... serverSettings) throws Exception {
+        example = new JmsExample();
+        String ofServer = Stream.of(serverSettings).map(example::code).collect(Collectors.joining());
+        deployAndOrder("");
 
-        assertThat(block("<dependency>")).contains("outbox-starter-local", "outbox-jms");
-        unit = unit.replace("<properties>", block("<mapping-file>") + "<properties>");
-        settings = block("outbox.defaults") + serverSettings;
-        sources.put("OrderPlaced.java", block("record OrderPlaced"));
-        sources.put("OrderSender.java", block("class OrderSender"));
-        deployAndOrder();
+        assertThat(example.code("outbox-starter-local")).contains("outbox-jms");
+        example.replaceTheSend();
+        deployAndOrder(example.settings() + ofServer);
 
-        sources.compute(
-                "Billing.java",
-                (name, mdb) -> mdb.replace("@Override", block("@org.eeoutbox.Idempotent") + "@Override"));
-        sources.put("Mailer.java", block("class Mailer"));
-        deployAndOrder();
+        example.makeTheMdbIdempotent();
+        deployAndOrder(example.settings() + ofServer);
         server.awaitLog(0, "Mail for order ");
 
-        sources.put("Billing.java", block("class Billing"));
-        settings += block("orders-loopback");
-        deployAndOrder();
+        example.replaceTheMdb();
+        deployAndOrder(example.settings() + ofServer);
+        deployAndOrder(example.settings().replaceAll("mp.messaging.*", ""));
 
-        String withBroker = settings;
-        settings = settings.replaceAll("mp.messaging.*", "");
-        deployAndOrder();
-        settings = withBroker;
+        example.consumeBothTypes();
+        deployAndOrder(example.settings() + ofServer);
+        example.fireTheClass();
+        deployAndOrder(example.settings() + ofServer);
     }
 
-    private static String block(String text) {
-        return PAGE.code("java", "xml", "properties").stream()
-                        .filter(code -> code.contains(text))
-                        .findFirst()
-                        .orElseThrow()
-                + "\n";
-    }
-
-    private void deployAndOrder() throws Exception {
+    private void deployAndOrder(String configuration) throws Exception {
+        settings = configuration;
         deploy();
         String total = "\"total\":" + ++orders + ".5";
         assertThat(send(request("")
@@ -142,12 +125,12 @@ class FromJmsIT {
             server.undeploy(deployed);
         }
         Path folder = Files.createTempDirectory(directory, "step");
-        War war = War.create(folder.resolve("shop.war")).withResource("META-INF/persistence.xml", unit);
+        War war = War.create(folder.resolve("shop.war")).withResource("META-INF/persistence.xml", example.unit());
         war.withFile(
                 "WEB-INF/glassfish-web.xml",
                 "<glassfish-web-app><context-root>/shop</context-root></glassfish-web-app>");
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
-        for (Map.Entry<String, String> each : sources.entrySet()) {
+        for (Map.Entry<String, String> each : example.sources().entrySet()) {
             arguments.add(Files.writeString(folder.resolve(each.getKey()), each.getValue())
                     .toString());
         }
