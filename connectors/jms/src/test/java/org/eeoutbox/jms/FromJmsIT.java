@@ -1,7 +1,5 @@
 package org.eeoutbox.jms;
 
-import java.util.stream.Collectors;
-import org.eeoutbox.lab.JmsExample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,14 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.GlassFishDomain;
 import org.eeoutbox.lab.Http;
-import org.eeoutbox.lab.Markdown;
+import org.eeoutbox.lab.JmsExample;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.AfterEach;

@@ -64,6 +64,7 @@ class FromJmsEarIT {
         server = GlassFishDomain.payaraServer(directory)
                 .library(database.product().driverJar())
                 .jdbcResource(JdbcResource.of("jdbc/shop", database))
+                .asadmin("create-jms-resource --restype=jakarta.jms.Queue --property=Name=orders jms/orders")
                 .start();
 
         deploy(ear.build(example));
@@ -81,7 +82,8 @@ class FromJmsEarIT {
         releaseUnderLoad(example::consumeBothTypes);
         releaseUnderLoad(example::fireTheClass);
 
-        assertThat(numbers("SELECT COUNT(*) FROM outbox_published WHERE type = 'order.placed.v2'")).doesNotContain(0);
+        assertThat(numbers("SELECT COUNT(*) FROM outbox_published WHERE type = 'order.placed.v2'"))
+                .doesNotContain(0);
         assertThat(server.logText()).doesNotContainPattern("OUTBOX-(217|250|301|322|323|334) ");
     }
 
@@ -128,7 +130,8 @@ class FromJmsEarIT {
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
         try {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200 && accepted.add(number);
+            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200
+                    && accepted.add(number);
         } catch (IOException duringARelease) {
             return false;
         } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.eeoutbox.lab.JmsExample;
 import org.eeoutbox.lab.Maven;
 
@@ -35,7 +36,8 @@ final class JmsEar {
         this.project = project;
         this.maven = new Maven(built.repository());
         Path example = built.ear().resolve("../../..").normalize();
-        corePom = Files.readString(example.resolve("core/pom.xml")).replaceFirst("(?s)<dependencies>.*?</dependencies>", "<dependencies></dependencies>");
+        corePom = Files.readString(example.resolve("core/pom.xml"))
+                .replaceFirst("(?s)<dependencies>.*?</dependencies>", "<dependencies></dependencies>");
         write("pom.xml", Files.readString(example.resolve("pom.xml")).replace("<module>office</module>", ""));
         write("shop/pom.xml", Files.readString(example.resolve("shop/pom.xml")));
         write("shop/src/main/java/web/OrderServlet.java", SERVLET);
@@ -43,7 +45,7 @@ final class JmsEar {
         write("ear/pom.xml", Files.readString(example.resolve("ear/pom.xml")).replaceFirst(office, ""));
     }
 
-    /** Builds the example as it is now, on the data source jdbc/shop. */
+    /** Builds the example as it is now, on the server's data source jdbc/shop and its queue jms/orders. */
     Path build(JmsExample example) throws IOException {
         return build(example, example.sources(), example.settings());
     }
@@ -61,7 +63,7 @@ final class JmsEar {
         Files.deleteIfExists(project.resolve("core/src/main/java/shop/Billing.java"));
         write("core/pom.xml", corePom.replaceFirst("<dependencies>", "$0" + dependencies));
 
-        sources.remove("Shop.java");
+        sources.keySet().removeAll(Set.of("Shop.java", "Queues.java"));
         for (Map.Entry<String, String> source : sources.entrySet()) {
             write("core/src/main/java/shop/" + source.getKey(), source.getValue());
         }
@@ -79,6 +81,6 @@ final class JmsEar {
     private void write(String name, String text) throws IOException {
         Path file = project.resolve(name);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
+        Files.writeString(file, text.replace("java:global/jms/orders", "jms/orders"));
     }
 }
