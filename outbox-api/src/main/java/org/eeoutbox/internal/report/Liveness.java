@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Whether a node or a consumer runs. Nodes show that by renewing rows, and this is the only place that says how often they do, and
- * for how long a row counts. All times are the database's.
+ * Whether a node or a consumer runs. Nodes show that by renewing rows. This class has the intervals, and for how long a row counts; each
+ * writer keeps its own due time. A row's age is measured by the database's clock.
  */
 public enum Liveness {
     /** Its row has been renewed lately. */
@@ -26,6 +26,19 @@ public enum Liveness {
 
     /** For how long those count. A renewal may be ten minutes late, since an idle store may be polled that rarely. */
     public static final Duration CONSUMER_VALIDITY = Duration.ofMinutes(30);
+
+    /** How often a relay renews its channels' rows in the default store's outbox_served. In a listed store, they count as long as a consumer's. */
+    public static final Duration SERVED_RENEWAL = Duration.ofMinutes(1);
+
+    /**
+     * Says for how long those count in the default store. One renewal may fail, and each may be a heartbeat late.
+     *
+     * @param heartbeat the relay's
+     * @return the validity
+     */
+    public static Duration servedValidity(Duration heartbeat) {
+        return SERVED_RENEWAL.plus(heartbeat).multipliedBy(2).plusSeconds(30);
+    }
 
     /**
      * Judges a node's row.

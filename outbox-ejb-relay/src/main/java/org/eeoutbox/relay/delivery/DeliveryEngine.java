@@ -47,6 +47,7 @@ import org.eeoutbox.relay.delivery.isolation.ConsumerIsolation;
 import org.eeoutbox.relay.delivery.isolation.PoolMeter;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve;
 import org.eeoutbox.relay.delivery.presence.Heartbeat;
+import org.eeoutbox.relay.delivery.presence.HeartbeatPoll;
 import org.eeoutbox.relay.delivery.presence.OtherNodes;
 import org.eeoutbox.relay.delivery.presence.OwnConsumers;
 import org.eeoutbox.relay.delivery.presence.Pauses;
@@ -92,6 +93,7 @@ public final class DeliveryEngine {
     private final LocalChannels local;
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
+    private final HeartbeatPoll poll;
     private final int localConcurrency;
     private final Heartbeat heartbeat;
     private volatile boolean started;
@@ -118,14 +120,15 @@ public final class DeliveryEngine {
         this.threads = threads;
         this.clock = nanoClock;
         Supplier<NodeDirectory> directory = registry::nodes;
-        OtherNodes nodes = new OtherNodes(own.node(), directory, defaults.nodeListLease(), nanoClock);
+        OtherNodes nodes = new OtherNodes(own.node(), directory);
         this.pauses = new Pauses(
                 own.subscriptions(),
-                nodes,
-                routes.defaultStore().available(),
                 this::commitBeforePause,
                 (each, paused) -> recipient(each.channel(), each.consumer()).setPaused(paused));
-        this.heartbeat = new Heartbeat(own, directory, gaps, nodes, pauses, nanoClock);
+        var store =
+                new HeartbeatPoll.DefaultStore(directory, routes.defaultStore().available());
+        this.poll = new HeartbeatPoll(store, nodes, pauses, defaults.nodeListLease(), nanoClock);
+        this.heartbeat = new Heartbeat(own, directory, gaps, poll, nanoClock);
         CrashGuard crashes = new CrashGuard(heartbeat.record(), this::eventName);
         CallFailureClassifier classifier =
                 new CallFailureClassifier(registry, routes, () -> stopping, /* repeats= */ true, crashes);
@@ -136,7 +139,7 @@ public final class DeliveryEngine {
             var admission = new CallAdmission(limits, pool, nanoClock);
             var events =
                     new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock);
-            events.pauseCheck().use(pauses);
+            events.pauseCheck().use(poll);
             events.copiesForOthers().use(nodes, heartbeat.missedEvents());
             add(events, limits);
         }
@@ -188,6 +191,11 @@ public final class DeliveryEngine {
         ConsumerReports reports = new ConsumerReports(deliveries, schedulers, subscribers, loads, clock);
         observe(reports);
         return reports;
+    }
+
+    /** Listens to the default store's relay, so that the pauses are read again after an outage. */
+    public HeartbeatPoll poll() {
+        return poll;
     }
 
     public Pauses pauses() {

@@ -26,7 +26,7 @@ public interface Host extends WorkerThreads {
         return nanoTime();
     }
 
-    /** For how long, in real time, a node relies on its list of the other nodes. It must be the same on all nodes. */
+    /** For how long a node relies on its list of the other nodes. It must be the same on all nodes. */
     default Duration nodeListLease() {
         return Duration.ofSeconds(3);
     }

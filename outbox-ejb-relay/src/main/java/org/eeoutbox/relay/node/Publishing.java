@@ -159,7 +159,7 @@ final class Publishing {
         Destinations all = delivery.map(engine -> engine.destinations(brokers)).orElse(brokers);
         List<RelayListener> listeners = new ArrayList<>(
                 List.of(new LoggingListener(host::nanoTime, settings.names()), vitals.listener(), pace));
-        delivery.ifPresent(engine -> listeners.add(engine.pauses()));
+        delivery.ifPresent(engine -> listeners.add(engine.poll()));
         return new Endpoints(store, host.destinations(all), figures, listeners);
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Has each store checked for overdue events of channels that no relay has, and adds them up for the gauge. Thread-safe. */
 final class UnservedEvents {
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
-
-    /** An idle listed store is polled at least every ten minutes. */
-    private static final Duration LISTED_VALIDITY = Duration.ofMinutes(30);
 
     private final @Nullable Stores stores;
     private final Set<String> served;
@@ -29,8 +26,7 @@ final class UnservedEvents {
     UnservedEvents(@Nullable Stores stores, Set<String> served, Duration heartbeat, LongSupplier nanoClock) {
         this.stores = stores;
         this.served = served;
-        // One renewal may fail.
-        this.validity = INTERVAL.plus(heartbeat).multipliedBy(2).plusSeconds(30);
+        this.validity = Liveness.servedValidity(heartbeat);
         this.clock = nanoClock;
         this.dueAt = nanoClock.getAsLong();
     }
@@ -39,7 +35,7 @@ final class UnservedEvents {
     void checkIfDue() {
         long now = clock.getAsLong();
         if (stores != null && now - dueAt >= 0) {
-            dueAt = now + INTERVAL.toNanos();
+            dueAt = now + Liveness.SERVED_RENEWAL.toNanos();
             Set<Store> current = new HashSet<>(stores.listed());
             current.add(stores.defaultStore());
             counts.keySet().retainAll(current);
@@ -49,7 +45,7 @@ final class UnservedEvents {
 
     /** Checks a listed store before its retention runs, while it has an open connection. */
     void checkListed(Store store) {
-        check(store, LISTED_VALIDITY);
+        check(store, Liveness.CONSUMER_VALIDITY);
     }
 
     private void check(Store store, Duration validFor) {

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
-import org.eeoutbox.relay.delivery.presence.Pauses;
+import org.eeoutbox.relay.delivery.presence.HeartbeatPoll;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
@@ -26,7 +26,7 @@ public final class PauseCheck {
     /** The stores whose events were delivered on this channel, and have met no outage since. */
     private final Set<String> delivering = ConcurrentHashMap.newKeySet();
 
-    private volatile @Nullable Pauses reader;
+    private volatile @Nullable HeartbeatPoll reader;
 
     PauseCheck(ConsumerChannel channel, Routes routes) {
         this.channel = channel;
@@ -36,14 +36,14 @@ public final class PauseCheck {
     }
 
     /** Sets the reader of the pauses. Without one, as in the test kit, nothing is checked. */
-    public void use(Pauses pauses) {
-        reader = pauses;
+    public void use(HeartbeatPoll poll) {
+        reader = poll;
     }
 
     /** Whether the pauses have to be read before this event's next call. Does not block. */
     public boolean isDue(Delivery event) {
-        Pauses pauses = reader;
-        if (pauses == null || !pauses.isInDoubt()) {
+        HeartbeatPoll poll = reader;
+        if (poll == null || !poll.isInDoubt()) {
             return false;
         }
         StoreHandle store = storeOf(event);
@@ -55,8 +55,8 @@ public final class PauseCheck {
      * is still unavailable, it fails with an outage. Otherwise a paused consumer could be called just as the store comes back.
      */
     boolean admits(Delivery event) {
-        Pauses pauses = reader;
-        if (pauses == null || !isDue(event) || pauses.catchUp() || !needsDefaultStore(event)) {
+        HeartbeatPoll poll = reader;
+        if (poll == null || !isDue(event) || poll.catchUp() || !needsDefaultStore(event)) {
             return true;
         }
         event.whole().withoutParking(outage(channel.name(), "no consumer was called"));
@@ -68,12 +68,12 @@ public final class PauseCheck {
      * its inbox, even if the channel's other consumers do not.
      */
     boolean admits(Delivery event, Recipient consumer) {
-        Pauses pauses = reader;
-        if (pauses == null
-                || !pauses.isInDoubt()
+        HeartbeatPoll poll = reader;
+        if (poll == null
+                || !poll.isInDoubt()
                 || !consumer.consumer().isIdempotent()
                 || !isInDefaultStore(event)
-                || pauses.catchUp()) {
+                || poll.catchUp()) {
             return true;
         }
         event.progressOf(consumer.name()).withoutParking(outage(consumer.name(), "the consumer was not called"));

@@ -20,8 +20,8 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes this node and its consumers known to other nodes and to operators, from its start to its stop. It decides when each table is
- * written, and what a failure means. Thread-safe.
+ * Makes this node and its consumers known to other nodes and to operators, from its start to its stop. It decides when outbox_node,
+ * outbox_node_consumer, outbox_subscription and outbox_rollout are written, and what a failure means. Thread-safe.
  *
  * <p>While the nodes have different consumers, each parks copies for those that it lacks. A node that starts then waits
  * until the others know it, so that its consumers miss nothing afterwards. The last node with a consumer delivers the
@@ -43,8 +43,8 @@ public final class Heartbeat {
 
     private final OwnConsumers own;
     private final Supplier<NodeDirectory> directory;
+    private final HeartbeatPoll poll;
     private final OtherNodes nodes;
-    private final Pauses pauses;
     private final NodeRecord record;
     private final MissedEventsMonitor missedEvents;
     private final LongSupplier clock;
@@ -61,15 +61,14 @@ public final class Heartbeat {
             OwnConsumers own,
             Supplier<NodeDirectory> directory,
             Supplier<MissedEvents> gaps,
-            OtherNodes nodes,
-            Pauses pauses,
+            HeartbeatPoll poll,
             LongSupplier nanoClock) {
         Set<String> channels =
                 own.subscriptions().stream().map(Subscription::channel).collect(Collectors.toSet());
         this.own = own;
         this.directory = directory;
-        this.nodes = nodes;
-        this.pauses = pauses;
+        this.poll = poll;
+        this.nodes = poll.nodes();
         this.record = new NodeRecord(nodeId(), () -> directory.get().journal(), channels, nanoClock);
         this.missedEvents = new MissedEventsMonitor(gaps, own.interests(), nodes, nanoClock);
         this.clock = nanoClock;
@@ -93,8 +92,10 @@ public final class Heartbeat {
         if (!register()) {
             return;
         }
-        long known = System.nanoTime() + nodes.lease().toNanos();
-        if (nodes.isExpired() && pauses.refresh(clock.getAsLong()) && nodes.differ()) {
+        long known = System.nanoTime() + poll.lease().toNanos();
+        // The first poll came before this node's description, and so has listed no nodes.
+        boolean listed = poll.isExpired() && poll.refresh();
+        if (listed && nodes.differ()) {
             ConsumerLog.NODES_DIFFER.log();
             sleepUntil(known);
             missedEvents.startsNow();
@@ -110,10 +111,10 @@ public final class Heartbeat {
     }
 
     private boolean register() {
-        registered = pauses.refresh(clock.getAsLong());
+        registered = poll.refresh();
         if (registered) {
             subscriptions.every(
-                    pauses.hasForeignPause() ? BESIDE_FOREIGN_PAUSE : Liveness.CONSUMER_RENEWAL,
+                    poll.pauses().hasForeignPause() ? BESIDE_FOREIGN_PAUSE : Liveness.CONSUMER_RENEWAL,
                     () -> directory.get().register(own.subscriptions()));
             if (!nodes.listsThisNode()) {
                 description.every(tablesAreOld ? ON_OLD_TABLES : AFTER_FAILURE, () -> tablesAreOld = !nodes.describe());
@@ -134,42 +135,43 @@ public final class Heartbeat {
      * Delivers the copies that no other node could, if this node stops during a release.
      *
      * @param claimOnlyCopies makes the relays leave all other events
-     * @param poll makes the relays poll, since the server's timers may have stopped
+     * @param wakeRelays makes the relays poll, since the server's timers may have stopped
      */
-    public void handOver(Duration timeout, Runnable claimOnlyCopies, Runnable poll, Predicate<List<String>> hasCopies) {
+    public void handOver(
+            Duration timeout, Runnable claimOnlyCopies, Runnable wakeRelays, Predicate<List<String>> hasCopies) {
         if (timeout.isZero()) {
             return;
         }
-        if (nodes.isExpired()) {
+        if (poll.isExpired()) {
             // With a slow heartbeat or suspended timers, an idle node may not have noticed the release.
             StopTask.run(this::readNodes);
         }
         if (nodes.differ()) {
             claimOnlyCopies.run();
-            StopTask.run(() -> leaveAndDrain(poll, hasCopies), timeout);
+            StopTask.run(() -> leaveAndDrain(wakeRelays, hasCopies), timeout);
         }
     }
 
     private void readNodes() {
         try {
-            nodes.poll();
+            poll.read();
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not read the list of nodes.", e);
         }
     }
 
     /** Leaves before it reads the other nodes, so that of two that stop together, at least one finds itself the last. */
-    private void leaveAndDrain(Runnable poll, Predicate<List<String>> hasCopies) {
+    private void leaveAndDrain(Runnable wakeRelays, Predicate<List<String>> hasCopies) {
         try {
             missedEvents.finish();
             record.stop();
-            long known = System.nanoTime() + nodes.lease().toNanos();
-            nodes.poll();
+            long known = System.nanoTime() + poll.lease().toNanos();
+            poll.read();
             List<String> channels = nodes.onlyHere();
             while (!channels.isEmpty()
                     && !Thread.currentThread().isInterrupted()
                     && (System.nanoTime() - known < 0 || hasCopies.test(channels))) {
-                poll.run();
+                wakeRelays.run();
                 sleepUntil(System.nanoTime() + DRAIN_POLL.toNanos());
             }
         } catch (RuntimeException e) {

@@ -8,13 +8,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.eeoutbox.internal.log.LogLimiter;
@@ -26,12 +24,8 @@ import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes this node to the others, and caches which consumers they run. The statement that reads the pauses at each
- * heartbeat also renews the cache. Thread-safe.
- *
- * <p>The cache is a lease: a node that has not renewed it for the lease's duration does so before its next call. So once
- * that time has passed since a node has joined or left, all others act on the change. The lease runs in real time, and no
- * clocks of different nodes are compared.
+ * Describes this node to the others, and caches which consumers they run. {@link HeartbeatPoll} supplies the running nodes and the
+ * time, and decides for how long the cache is valid. Thread-safe.
  *
  * <p>Another application's consumer counts while it is stopped too, since only its own next release or {@code forget} removes it.
  */
@@ -43,35 +37,29 @@ public final class OtherNodes {
     private final NodeDescription own;
     private final Map<DescribedConsumer.Source, List<DescribedConsumer>> shared;
     private final Supplier<NodeDirectory> tables;
-    private final Duration lease;
-    private final LongSupplier clock;
     private final Queue<NodeDescription> vanished = new ConcurrentLinkedQueue<>();
 
     private volatile boolean described;
     private volatile boolean listed;
     private volatile boolean outage;
-    private volatile long expiresAt = System.nanoTime();
     private volatile Map<String, ChannelNodes> running = Map.of();
     private volatile Map<String, ChannelNodes> runningOrStopping = Map.of();
 
-    // Only poll uses the following fields.
+    // Only listed and notListed use the following fields, and the poll calls them under its monitor.
     private final Map<UUID, NodeDirectory.Entry> descriptions = new HashMap<>();
     private final Map<UUID, Long> seenAt = new HashMap<>();
     private Set<UUID> runningIds = Set.of();
-    private long silenceCountsFrom;
+    private @Nullable Long silenceCountsFrom;
     private List<NodeDescription> stoppedElsewhere = List.of();
     private long stoppedReadAt;
 
     /** Reaches no database. {@code tables} supplies those of the default store. */
-    public OtherNodes(NodeDescription own, Supplier<NodeDirectory> tables, Duration lease, LongSupplier nanoClock) {
+    public OtherNodes(NodeDescription own, Supplier<NodeDirectory> tables) {
         this.own = own;
         this.shared = own.consumers().stream()
                 .filter(each -> each.source().sharesCopies())
                 .collect(Collectors.groupingBy(DescribedConsumer::source));
         this.tables = tables;
-        this.lease = lease;
-        this.clock = nanoClock;
-        this.silenceCountsFrom = nanoClock.getAsLong();
     }
 
     /** Whether the last poll has found this node, or it has nothing to describe. */
@@ -85,20 +73,31 @@ public final class OtherNodes {
         return described;
     }
 
-    /** Renews the cache, and returns the paused consumers as {@link NodeDirectory#paused} does. Blocks while the database does. */
-    public synchronized Optional<Set<String>> poll() {
-        long start = System.nanoTime();
-        NodeDirectory.Poll poll = described ? tables.get().poll().orElse(null) : null;
-        if (poll == null) {
-            described = false;
-            listed = false;
-            update(Set.of());
-            return tables.get().paused();
-        }
+    /** Whether the tables can list nodes, as far as this node knows. They can once they have taken its description. */
+    boolean listable() {
+        return described;
+    }
+
+    /** Whether this node may have to park copies for others, and so needs a current list of them. */
+    boolean areRelevant() {
+        return described && !shared.isEmpty();
+    }
+
+    /**
+     * Takes a poll's result, and reads the descriptions of new nodes. Blocks while the database does.
+     *
+     * @param afterLease whether the previous result had expired
+     */
+    void listed(NodeDirectory.Poll poll, long now, boolean afterLease) {
         listed = poll.running().contains(own.id());
-        update(shared.isEmpty() ? Set.of() : othersRunning(poll));
-        expiresAt = start + lease.toNanos();
-        return Optional.of(poll.paused());
+        update(shared.isEmpty() ? Set.of() : othersRunning(poll, now), now, afterLease);
+    }
+
+    /** Takes a poll without a list of nodes: this node is not described yet, or the tables are too old. */
+    void notListed(long now) {
+        described = false;
+        listed = false;
+        update(Set.of(), now, /* afterLease= */ false);
     }
 
     /** Notes that the default store has failed. The other nodes may not have been able to renew their rows either. */
@@ -106,8 +105,7 @@ public final class OtherNodes {
         outage = true;
     }
 
-    private Set<UUID> othersRunning(NodeDirectory.Poll poll) {
-        long now = clock.getAsLong();
+    private Set<UUID> othersRunning(NodeDirectory.Poll poll, long now) {
         if (outage) {
             outage = false;
             silenceCountsFrom = now + Liveness.NODE_VALIDITY.toNanos();
@@ -118,7 +116,7 @@ public final class OtherNodes {
             if (known == null || !runningIds.contains(id)) {
                 continue;
             }
-            if (now - silenceCountsFrom < 0) {
+            if (silenceCountsFrom != null && now - silenceCountsFrom < 0) {
                 others.add(id);
             } else {
                 vanished.add(known.node());
@@ -128,19 +126,15 @@ public final class OtherNodes {
         return others;
     }
 
-    private void update(Set<UUID> others) {
+    private void update(Set<UUID> others, long now, boolean afterLease) {
         Set<UUID> unknown = new HashSet<>(others);
         unknown.removeAll(descriptions.keySet());
         if (!unknown.isEmpty()) {
             descriptions.putAll(tables.get().read(unknown));
         }
-        long now = clock.getAsLong();
         boolean changed = !others.equals(runningIds);
         // After the lease's end, a node may have come and gone unseen.
-        if (described
-                && own.hasConfiguredName()
-                && !shared.isEmpty()
-                && (changed || isExpired() || isForgettingDue(now))) {
+        if (areRelevant() && own.hasConfiguredName() && (changed || afterLease || isForgettingDue(now))) {
             stoppedElsewhere = readStoppedElsewhere(others);
             stoppedReadAt = now;
             changed = true;
@@ -215,11 +209,6 @@ public final class OtherNodes {
         return vanished.poll();
     }
 
-    /** Whether the cache has to be renewed before the next call. */
-    public boolean isExpired() {
-        return described && !shared.isEmpty() && System.nanoTime() - expiresAt >= 0;
-    }
-
     /** The nodes for whose consumers this node parks copies. */
     public ChannelNodes running(String channel) {
         return running.getOrDefault(channel, ChannelNodes.NONE);
@@ -249,10 +238,5 @@ public final class OtherNodes {
                 .flatMap(channel -> channel.onlyHere().stream())
                 .map(DescribedConsumer::ownChannel)
                 .toList();
-    }
-
-    /** How long the other nodes may take to notice that this node has joined or left. */
-    public Duration lease() {
-        return lease;
     }
 }

@@ -30,7 +30,6 @@ class HeartbeatTest implements NodeDirectory {
     private final NodeDescription other =
             new NodeDescription(UUID.randomUUID(), "shop", ChannelNodesTest.node("bill:a"));
     private final List<String> steps = new CopyOnWriteArrayList<>();
-    private final OtherNodes nodes = new OtherNodes(own, () -> this, LEASE, () -> 0);
     private boolean readable = true;
 
     private final Heartbeat heartbeat = new Heartbeat(
@@ -48,8 +47,12 @@ class HeartbeatTest implements NodeDirectory {
                 steps.add("announce");
                 throw new OutboxStoreException("There is no such table.");
             },
-            nodes,
-            new Pauses(List.of(), nodes, () -> true, waiting -> {}, (consumer, paused) -> {}),
+            new HeartbeatPoll(
+                    new HeartbeatPoll.DefaultStore(() -> this, () -> true),
+                    new OtherNodes(own, () -> this),
+                    new Pauses(List.of(), waiting -> {}, (consumer, paused) -> {}),
+                    LEASE,
+                    () -> 0),
             () -> 0);
 
     @Test

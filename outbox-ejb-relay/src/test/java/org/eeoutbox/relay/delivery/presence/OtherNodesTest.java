@@ -32,9 +32,11 @@ class OtherNodesTest implements NodeDirectory {
     private boolean migrated = true;
     private boolean denied;
     private int second;
-    private final OtherNodes nodes = new OtherNodes(
-            own,
-            () -> this,
+    private final OtherNodes nodes = new OtherNodes(own, () -> this);
+    private final HeartbeatPoll poll = new HeartbeatPoll(
+            new HeartbeatPoll.DefaultStore(() -> this, () -> true),
+            nodes,
+            new Pauses(List.of(), waiting -> {}, (consumer, paused) -> {}),
             Duration.ofHours(1),
             () -> Duration.ofSeconds(second).toNanos());
 
@@ -42,8 +44,7 @@ class OtherNodesTest implements NodeDirectory {
             new OwnConsumers(own, List.of(), List.of()),
             () -> this,
             () -> null,
-            nodes,
-            new Pauses(List.of(), nodes, () -> true, waiting -> {}, (consumer, paused) -> {}),
+            poll,
             () -> Duration.ofSeconds(second).toNanos());
 
     @Override
@@ -108,13 +109,13 @@ class OtherNodesTest implements NodeDirectory {
     @Test
     void descriptionsAreWrittenAndReadOnce() {
         beatUntil(1);
-        assertThat(nodes.isExpired()).isTrue();
+        assertThat(poll.isExpired()).isTrue();
 
         beatUntil(3_600);
 
         assertThat(statements).containsExactly("describe at 0", "read at 1");
-        assertThat(nodes.isExpired()).isFalse();
-        assertThat(nodes.poll()).contains(Set.of("orders@bill"));
+        assertThat(poll.isExpired()).isFalse();
+        assertThat(poll.read()).contains(Set.of("orders@bill"));
     }
 
     @Test
@@ -132,7 +133,7 @@ class OtherNodesTest implements NodeDirectory {
         beatUntil(100);
         migrated = false;
         beatUntil(200);
-        assertThat(nodes.poll()).contains(Set.of("from the old query"));
+        assertThat(poll.read()).contains(Set.of("from the old query"));
         assertThat(nodes.differ()).isFalse();
 
         migrated = true;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.eeoutbox.OutboxStoreException;
@@ -24,16 +25,16 @@ class PausesTest {
     private final List<Integer> reports = new ArrayList<>();
     private final OwnConsumers own =
             new OwnConsumers(new NodeDescription(UUID.randomUUID(), "shop", List.of()), List.of(), List.of());
-    private final OtherNodes nodes = new OtherNodes(own.node(), this::directory, Duration.ZERO, () -> 0);
-    private final Pauses pauses =
-            new Pauses(List.of(), nodes, () -> !this.down, waiting -> {}, (consumer, state) -> {});
-    private final Heartbeat heartbeat = new Heartbeat(
-            own,
-            this::directory,
-            () -> null,
-            nodes,
+    private final LongSupplier clock =
+            () -> Duration.ofDays(1).plusSeconds(this.second).toNanos();
+    private final Pauses pauses = new Pauses(List.of(), waiting -> {}, (consumer, state) -> {});
+    private final HeartbeatPoll poll = new HeartbeatPoll(
+            new HeartbeatPoll.DefaultStore(this::directory, () -> !this.down),
+            new OtherNodes(own.node(), this::directory),
             pauses,
-            () -> Duration.ofDays(1).plusSeconds(this.second).toNanos());
+            Duration.ZERO,
+            clock);
+    private final Heartbeat heartbeat = new Heartbeat(own, this::directory, () -> null, poll, clock);
     private Optional<Set<String>> paused = Optional.of(Set.of());
     private boolean down;
     private boolean readOnly;
@@ -106,12 +107,12 @@ class PausesTest {
     @Test
     void theRelaysFirstPollAfterAnOutageReadsAtOnce() {
         beatUntil(1);
-        pauses.looked(Set.of());
+        poll.looked(Set.of());
         assertThat(reads).hasSize(1);
 
-        pauses.storeFailed(new OutboxStoreException("Connection refused."));
-        pauses.looked(Set.of());
-        pauses.looked(Set.of());
+        poll.storeFailed(new OutboxStoreException("Connection refused."));
+        poll.looked(Set.of());
+        poll.looked(Set.of());
         assertThat(reads).hasSize(2);
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the status, {@code doctor} and the commands which consumers exist, and which of them run. It hides which tables the schema
- * has. Each registration is read once, since a bulk operation asks for each row. Confined to one transaction.
+ * has. Operations that change those tables, and whatever concerns missed events, use the tables' own classes instead. Each registration is read once, since a bulk operation asks for each row. Confined to one transaction.
  */
 public final class ConsumerDirectory {
 

@@ -180,7 +180,7 @@ public class IdleNodeTest implements Host {
         return thread;
     }
 
-    /** It runs in real time, and its end costs statements. */
+    /** Its end costs statements, so it outlasts the jumps of the clock. */
     @Override
     public Duration nodeListLease() {
         return Duration.ofHours(1);
