@@ -54,7 +54,7 @@ final class FormerChannels {
                 () -> all.stream()
                         .anyMatch(each ->
                                 each.queue().isInUse() || each.consumer().isPaused()),
-                /* batches= */ false,
+                /* ofCopies= */ true,
                 (copy, store) -> CopyDelivery.isHeldBack(taking(events, all, copy), copy, store),
                 () -> StoppedConsumers.describe(all.stream().map(Heir::consumer).toList()));
     }

@@ -68,7 +68,7 @@ final class LocalChannels {
                     row -> events.local(row, defaults.source()),
                     row -> events.channel().whyUnknown(row.event()),
                     () -> onlyCopies || events.isPaused(),
-                    /* batches= */ true,
+                    /* ofCopies= */ false,
                     (row, store) -> false,
                     // A local channel's events do not wait for a stopped consumer if that can be diverted.
                     () -> StoppedConsumers.describe(diverts ? List.of() : events.recipients()));
@@ -88,7 +88,7 @@ final class LocalChannels {
                         row -> new CopyDelivery(events, consumer, row, defaults.source(), recorded -> true),
                         new KeptCopies(consumer.consumer(), events.copiesForOthers())::whyKept,
                         consumer::isPaused,
-                        /* batches= */ false,
+                        /* ofCopies= */ true,
                         (copy, store) -> CopyDelivery.isHeldBack(consumer, copy, store)
                                 || events.copiesForOthers().isLeftToOtherNode(consumer, copy.event()),
                         () -> StoppedConsumers.describe(List.of(consumer)));

@@ -9,12 +9,12 @@ import org.eeoutbox.relay.consumer.ConsumerSettings;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.delivery.call.Delivery;
+import org.eeoutbox.relay.delivery.call.TurnsResult;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.rules.EventOrigin;
-import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.rules.Rules;
 import org.eeoutbox.relay.delivery.schedule.Batcher;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
@@ -61,10 +61,8 @@ public final class TestDeliveries {
                 null,
                 clock) {
             @Override
-            protected boolean giveTurns(CallSupervision supervision) {
-                return !progressOf("billing")
-                        .withoutParking(consumer.apply(supervision))
-                        .is(NextAction.Type.RELEASE);
+            protected TurnsResult giveTurns(CallSupervision supervision) {
+                return TurnsResult.after(progressOf("billing").withoutParking(consumer.apply(supervision)));
             }
 
             @Override

@@ -108,8 +108,8 @@ public final class CopyDelivery extends Delivery {
         return new ConsumerTurn(consumer.isolation(), subject).isHeldBack();
     }
 
-    private static boolean isRequest(OutboxEvent copy) {
-        return ReprocessRequest.isMarked(copy.message().headers());
+    private boolean isRequest() {
+        return ReprocessRequest.isMarked(copy.event().message().headers());
     }
 
     /** The event that a request to reprocess repeats, as it was received. */
@@ -125,39 +125,30 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(CallSupervision supervision) {
+    protected TurnsResult giveTurns(CallSupervision supervision) {
         if (!deliveries.pauseCheck().admits(this)) {
-            return true;
+            return TurnsResult.RECORDED;
         }
         ConsumerProgress progress = progressOfConsumers().get(0);
         try {
             if (consumer.isPaused()
                     || deliveries.copiesForOthers().isLeftToOtherNode(consumer, copy.event())
                     || !copy.isUnchanged()) {
-                return false;
+                return TurnsResult.RELEASE;
             }
             NextAction action = recorded.isPresent() ? progress.after(recorded.get()) : deliver(progress, supervision);
-            return !action.is(NextAction.Type.RELEASE);
+            return TurnsResult.after(action);
         } catch (RuntimeException e) {
             // For example, an operator has repaired the copy's headers wrongly.
             consumer.afterOwnFailure(progress, e);
-            return true;
+            return TurnsResult.RECORDED;
         }
     }
 
     private NextAction deliver(ConsumerProgress progress, CallSupervision supervision) {
-        OutboxEvent row = copy.event();
-        StoreHandle store = copy.store();
-        boolean local = channel.isLocal();
-        boolean request = isRequest(row);
-        Envelope event = channel.identify(
-                request
-                        ? requested(row, channel, source)
-                        : ParkedCopy.restore(
-                                row.message(), store.parking().get().followsSkip(row, consumer.name())));
+        Envelope event = restoreEvent();
         boolean storeWasUnknown = store() == null;
-        Route route =
-                routes.admit(routes.identify(local ? ChannelDeliveries.relayed(event) : event), local ? store : null);
+        Route route = route(event);
         tenant = route.owned().tenant();
         if (route.state() == TenantState.RETIRED) {
             deliveries.drop(route);
@@ -166,21 +157,68 @@ public final class CopyDelivery extends Delivery {
         if (storeWasUnknown && store() != null) {
             return progress.after(CallVerdict.NotCalled.STORE_FOUND);
         }
+        Optional<CallVerdict> outOfTurn =
+                behindTenantsQueue(route).or(this::behindCatchUp).or(() -> amongFormerCopies(route));
+        if (outOfTurn.isPresent()) {
+            return progress.after(outOfTurn.get());
+        }
+        NextAction action = call(progress, route, event, supervision);
+        boolean handsOver = action.is(NextAction.Type.ACK) && !isRequest();
+        return handsOver && !handOver(event.metadata()) ? NextAction.RELEASED : action;
+    }
+
+    /** Returns the event as the consumer would have received it. */
+    private Envelope restoreEvent() {
+        OutboxEvent row = copy.event();
+        if (isRequest()) {
+            return channel.identify(requested(row, channel, source));
+        }
+        boolean followsSkip = copy.store().parking().get().followsSkip(row, consumer.name());
+        return channel.identify(ParkedCopy.restore(row.message(), followsSkip));
+    }
+
+    /** Finds the event's tenant and store. A local event's store is the one that has its copy. */
+    private Route route(Envelope event) {
+        if (channel.isLocal()) {
+            return routes.admit(routes.identify(ChannelDeliveries.relayed(event)), copy.store());
+        }
+        return routes.admit(routes.identify(event), null);
+    }
+
+    /** A copy that was parked while its tenant was unknown waits for the older ones that are parked under that tenant. */
+    private Optional<CallVerdict> behindTenantsQueue(Route route) {
         ConsumerParking parking = consumer.parking();
-        if (routes.hasTenants() && parking != null && parking.order().followsOwnQueue(route, store, row.message())) {
-            return waitBecause("Earlier events of its aggregate are parked under its tenant.", progress);
-        }
-        if (!request
+        boolean behind = routes.hasTenants()
+                && parking != null
+                && parking.order()
+                        .followsOwnQueue(route, copy.store(), copy.event().message());
+        return behind ? waitBecause("Earlier events of its aggregate are parked under its tenant.") : Optional.empty();
+    }
+
+    /** A copy waits for its aggregate's earlier events that a catch-up has yet to deliver. */
+    private Optional<CallVerdict> behindCatchUp() {
+        boolean behind = !isRequest()
                 && consumer.consumer().isIdempotent()
-                && store.parking().get().followsMissed(row)) {
-            return waitBecause(ReprocessRequest.BEHIND_CATCH_UP, progress);
+                && copy.store().parking().get().followsMissed(copy.event());
+        return behind ? waitBecause(ReprocessRequest.BEHIND_CATCH_UP) : Optional.empty();
+    }
+
+    /** Keeps the order with the copies that release 5 has parked under the consumer's former name. */
+    private Optional<CallVerdict> amongFormerCopies(Route route) {
+        ConsumerParking parking = consumer.parking();
+        if (parking == null || parking.former().isEmpty() || isRequest()) {
+            return Optional.empty();
         }
-        if (parking != null && !parking.former().isEmpty() && !request) {
-            Optional<CallVerdict> instead = new TakenOverCopies(consumer, parking).examine(copy, route);
-            if (instead.isPresent()) {
-                return progress.after(instead.get());
-            }
-        }
+        return new TakenOverCopies(consumer, parking).examine(copy, route);
+    }
+
+    private Optional<CallVerdict> waitBecause(String reason) {
+        Exception cause = new RetryAfterException(reason, BEHIND_OWN_QUEUE);
+        return Optional.of(new Failure(CallVerdict.Kind.WAIT, consumer.name(), cause, BEHIND_OWN_QUEUE));
+    }
+
+    private NextAction call(ConsumerProgress progress, Route route, Envelope event, CallSupervision supervision) {
+        OutboxEvent row = copy.event();
         if (ParkedCopy.FOR_OTHER_NODE.equals(row.message().headers().get(ParkedCopy.TAKEN_BY))) {
             progress.markTakenElsewhere();
         }
@@ -192,12 +230,7 @@ public final class CopyDelivery extends Delivery {
         if (progress.isDone()) {
             deliveries.copiesForOthers().warnIfSkipped(consumer, row.message(), event);
         }
-        return action.is(NextAction.Type.ACK) && !request && !handOver(event.metadata()) ? NextAction.RELEASED : action;
-    }
-
-    private NextAction waitBecause(String reason, ConsumerProgress progress) {
-        Exception cause = new RetryAfterException(reason, BEHIND_OWN_QUEUE);
-        return progress.after(new Failure(CallVerdict.Kind.WAIT, consumer.name(), cause, BEHIND_OWN_QUEUE));
+        return action;
     }
 
     /**

@@ -56,7 +56,8 @@ public abstract class Delivery implements StoreAffinity {
         running = true;
         if (awaited
                 && whole.awaitsTurn()
-                && !giveTurns(row == null ? supervision : supervision.onlyWhile(row::isUnchanged))) {
+                && giveTurns(row == null ? supervision : supervision.onlyWhile(row::isUnchanged))
+                        == TurnsResult.RELEASE) {
             return NextAction.RELEASED;
         }
         running = false;
@@ -66,9 +67,9 @@ public abstract class Delivery implements StoreAffinity {
 
     /**
      * Offers the event to each consumer that is due, and records the verdicts. A verdict that concerns no single consumer is
-     * recorded in {@link #whole}. Returns false if this run must release the event.
+     * recorded in {@link #whole}.
      */
-    protected abstract boolean giveTurns(CallSupervision supervision);
+    protected abstract TurnsResult giveTurns(CallSupervision supervision);
 
     /** Called after each run that has not released the event. */
     protected void runEnded() {}

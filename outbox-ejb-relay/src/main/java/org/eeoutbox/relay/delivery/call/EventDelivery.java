@@ -75,14 +75,14 @@ final class EventDelivery extends Delivery {
     }
 
     @Override
-    protected boolean giveTurns(CallSupervision supervision) {
+    protected TurnsResult giveTurns(CallSupervision supervision) {
         if (!channel.pauseCheck().admits(this)) {
-            return true;
+            return TurnsResult.RECORDED;
         }
         if (channel.isPaused()) {
             // A message waits in memory. A row is released, and is not claimed again until the pause ends.
             whole().after(CallVerdict.NotCalled.PAUSED);
-            return row() == null;
+            return row() == null ? TurnsResult.RECORDED : TurnsResult.RELEASE;
         }
         boolean storeWasUnknown = store() == null;
         Route route;
@@ -91,24 +91,24 @@ final class EventDelivery extends Delivery {
         } catch (RuntimeException | LinkageError e) {
             channel.channel().reportFailure();
             failAsAWhole(e);
-            return true;
+            return TurnsResult.RECORDED;
         }
         if (route.state() == TenantState.RETIRED) {
             channel.drop(route);
             progressOfConsumers().forEach(each -> each.after(CallVerdict.DONE));
-            return true;
+            return TurnsResult.RECORDED;
         }
         if (storeWasUnknown && store() != null) {
             whole().after(CallVerdict.NotCalled.STORE_FOUND);
-            return true;
+            return TurnsResult.RECORDED;
         }
         try {
             if (!parkForOthers(route)) {
-                return false;
+                return TurnsResult.RELEASE;
             }
         } catch (RuntimeException e) {
             failAsAWhole(e);
-            return true;
+            return TurnsResult.RECORDED;
         }
         return callConsumers(route, supervision);
     }
@@ -144,19 +144,19 @@ final class EventDelivery extends Delivery {
         return true;
     }
 
-    private boolean callConsumers(Route route, CallSupervision supervision) {
+    private TurnsResult callConsumers(Route route, CallSupervision supervision) {
         for (Recipient consumer : channel.recipients()) {
             ConsumerProgress progress = progressOf(consumer.name());
             if (progress.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
                 if (giveTurn(consumer, progress, route, supervision).is(NextAction.Type.RELEASE)) {
-                    return false;
+                    return TurnsResult.RELEASE;
                 }
                 if (progress.isAt(CallVerdict.NotCalled.DEFERRED)) {
                     break; // The later consumers wait too, so that the consumers are called in order.
                 }
             }
         }
-        return true;
+        return TurnsResult.RECORDED;
     }
 
     private Route route() {

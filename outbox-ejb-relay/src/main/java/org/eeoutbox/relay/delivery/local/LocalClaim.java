@@ -120,7 +120,7 @@ final class LocalClaim implements Destination.Sends {
             Link link = null;
             for (int i = chain.size() - 1; i >= 0; i--) {
                 LocalRow row = new LocalRow(chain.get(i), store, queues);
-                link = new Link(row, consumers.delivery(), link, consumers.batches() && row.isUntried());
+                link = new Link(row, consumers.delivery(), link, !consumers.ofCopies() && row.isUntried());
                 links.put(row.event().id(), link);
             }
         }

@@ -49,14 +49,14 @@ public final class LocalDestination implements Destination {
      *
      * @param whyUnknown tells why a row has to stay for another deployment
      * @param paused whether an operator has paused the consumers
-     * @param batches whether its rows may form batches, which parked copies do not
+     * @param ofCopies whether this is a parking channel, whose rows are one consumer's copies and form no batches
      * @param whyStopped the cause and the remedy, if the rows wait for calls that do not return
      */
     public record Consumers(
             Function<LocalRow, Delivery> delivery,
             Function<Claimed, Optional<String>> whyUnknown,
             BooleanSupplier paused,
-            boolean batches,
+            boolean ofCopies,
             BiPredicate<Claimed, StoreHandle> holdsBack,
             Supplier<Optional<String>> whyStopped) {}
 
@@ -83,7 +83,7 @@ public final class LocalDestination implements Destination {
                 new Shared(
                         channel,
                         scheduler,
-                        consumers.batches() ? scheduler.newBatchSource() : scheduler.newSource(),
+                        consumers.ofCopies() ? scheduler.newSource() : scheduler.newBatchSource(),
                         gate,
                         consumers),
                 store);
@@ -180,8 +180,7 @@ public final class LocalDestination implements Destination {
 
     @Override
     public boolean isBackedUp() {
-        boolean ofCopies = !shared.consumers().batches();
-        return shared.source().hasDeferredJobs() || (ofCopies && callsOnDedicatedThreads() > 0);
+        return shared.source().hasDeferredJobs() || (shared.consumers().ofCopies() && callsOnDedicatedThreads() > 0);
     }
 
     @Override
@@ -212,8 +211,7 @@ public final class LocalDestination implements Destination {
         } else {
             report.add("Its consumers are being called.");
         }
-        boolean ofCopies = !shared.consumers().batches();
-        if (ofCopies) {
+        if (shared.consumers().ofCopies()) {
             longestCallOfOwnConsumer()
                     .filter(call -> own == null || !call.eventId().equals(own.eventId()))
                     .ifPresent(

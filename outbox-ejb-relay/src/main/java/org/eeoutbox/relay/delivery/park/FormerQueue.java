@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.ReceivedEvent.Position;
@@ -17,6 +18,7 @@ import org.eeoutbox.relay.consumer.ConsumerLog;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
+import org.eeoutbox.relay.delivery.rules.CallVerdict;
 
 /**
  * The copies that a release up to 5 has parked for a consumer, under the name that it had then. Thread-safe.
@@ -113,6 +115,37 @@ public final class FormerQueue {
 
     private boolean mayHaveCopies(StoreHandle store) {
         return inUse || hasCopies(store);
+    }
+
+    /**
+     * Looks for copies under the former name that must come before an event.
+     *
+     * @param present the consumer's parking under its present name
+     * @param copy builds the event's copy for a consumer's name and a queue
+     */
+    Optional<ParkedOrder.Ahead> findAhead(
+            Route route, ConsumerParking present, BiFunction<String, Route.Queue, OutboxMessage> copy) {
+        for (Route.Queue queue : route.queues()) {
+            if (next(route, queue).isEmpty()) {
+                continue;
+            }
+            Optional<CallVerdict> verdict =
+                    consumerParking.order().examine(route, queue, () -> copy.apply(name, queue));
+            if (verdict.isPresent()) {
+                return Optional.of(ahead(verdict.get(), queue, present));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private ParkedOrder.Ahead ahead(CallVerdict verdict, Route.Queue queue, ConsumerParking present) {
+        if (!inUse) {
+            return new ParkedOrder.Ahead(verdict, queue, present, consumer.name(), /* underFormerName= */ true);
+        }
+        // Another deployment delivers this queue, so the event joins it instead of waiting.
+        CallVerdict joins =
+                verdict == CallVerdict.NotCalled.QUEUE_DRAINS ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED : verdict;
+        return new ParkedOrder.Ahead(joins, queue, consumerParking, name, /* underFormerName= */ true);
     }
 
     boolean isClear(Route.Queue queue, EmptyQueues queues) {

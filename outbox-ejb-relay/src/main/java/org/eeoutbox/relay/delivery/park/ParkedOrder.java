@@ -1,6 +1,5 @@
 package org.eeoutbox.relay.delivery.park;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -15,7 +14,6 @@ import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.Route;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an event must wait behind its aggregate's parked events, for one consumer. Thread-safe.
@@ -58,29 +56,18 @@ public record ParkedOrder(ConsumerParking own) {
      */
     public Optional<Ahead> find(
             Route route, StoreHandle defaultStore, BiFunction<String, Route.Queue, OutboxMessage> copy) {
-        List<@Nullable FormerQueue> names = new ArrayList<>(own.former());
-        names.add(0, null);
-        for (FormerQueue former : names) {
-            String name = former == null ? own.consumer.name() : former.name();
-            ParkedOrder order = former == null ? this : former.parking().order();
-            if (former != null) {
-                former.refresh(defaultStore);
+        String name = own.consumer.name();
+        for (Route.Queue queue : route.queues()) {
+            Optional<CallVerdict> verdict = examine(route, queue, () -> copy.apply(name, queue));
+            if (verdict.isPresent()) {
+                return Optional.of(new Ahead(verdict.get(), queue, own, name, /* underFormerName= */ false));
             }
-            for (Route.Queue queue : route.queues()) {
-                CallVerdict verdict =
-                        former != null && former.next(route, queue).isEmpty()
-                                ? null
-                                : order.examine(route, queue, () -> copy.apply(name, queue))
-                                        .orElse(null);
-                if (verdict != null && former != null && former.isInUse()) {
-                    // Another deployment delivers that queue, so the event joins it instead of waiting.
-                    CallVerdict joins = verdict == CallVerdict.NotCalled.QUEUE_DRAINS
-                            ? CallVerdict.NotCalled.QUEUE_IS_BLOCKED
-                            : verdict;
-                    return Optional.of(new Ahead(joins, queue, former.parking(), name, true));
-                } else if (verdict != null) {
-                    return Optional.of(new Ahead(verdict, queue, own, own.consumer.name(), former != null));
-                }
+        }
+        for (FormerQueue former : own.former()) {
+            former.refresh(defaultStore);
+            Optional<Ahead> ahead = former.findAhead(route, own, copy);
+            if (ahead.isPresent()) {
+                return ahead;
             }
         }
         return Optional.empty();
@@ -138,7 +125,7 @@ public record ParkedOrder(ConsumerParking own) {
      * @param copy builds the event's copy for the comparison; called only if the queue is not empty
      * @return why the consumer is not called; empty if it may be called
      */
-    private Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
+    Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
         Parking parking = queue.store().parking().get();
         AggregateKey key = own.key(queue.aggregate());
         Parking.State state = parking.state(key);

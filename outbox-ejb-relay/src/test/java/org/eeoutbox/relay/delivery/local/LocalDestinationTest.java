@@ -83,7 +83,7 @@ class LocalDestinationTest {
                         delivery,
                         each -> Optional.of("unknown"),
                         () -> false,
-                        false,
+                        /* ofCopies= */ true,
                         (claimed, handle) -> false,
                         Optional::empty),
                 new StoreHandle("default", () -> parking, () -> true, () -> true));

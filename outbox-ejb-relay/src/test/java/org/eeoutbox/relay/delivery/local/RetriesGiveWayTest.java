@@ -63,7 +63,7 @@ class RetriesGiveWayTest {
                 this::delivery,
                 each -> Optional.empty(),
                 () -> false,
-                false,
+                /* ofCopies= */ true,
                 (claimed, store) -> false,
                 Optional::empty);
         LocalDestination destination = new LocalDestination(

@@ -12,6 +12,7 @@ import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateKey;
 
 /**
@@ -26,9 +27,9 @@ import org.eeoutbox.operations.AggregateKey;
  */
 public record SkippedCopies(Sql sql, OutboxEvent copy) {
 
-    /** Whether outbox_audit has the columns that identify a skipped copy, which schema version 5 added. */
+    /** Whether outbox_audit has the columns that identify a skipped copy. */
     public static boolean canBeRecorded(Sql sql) throws SQLException {
-        return sql.exists("SELECT 1 FROM outbox_schema WHERE version = 5");
+        return SchemaFeature.SKIPPED_COPIES.isInstalled(sql);
     }
 
     /**
@@ -102,7 +103,7 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
         AggregateKey key = aggregate();
         ParkingChannel parked = ParkingChannel.parse(key.channel()).orElse(null);
         return parked != null
-                && sql.exists("SELECT 1 FROM outbox_schema WHERE version = 7")
+                && SchemaFeature.AUDIT_OUTCOMES.isInstalled(sql)
                 && sql.exists(Fragment.of("SELECT id FROM outbox_audit")
                         .where(AggregateClause.of(parked.channel(), key.type(), key.id()))
                         .and(
