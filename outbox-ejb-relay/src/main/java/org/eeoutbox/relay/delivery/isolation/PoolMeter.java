@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.eeoutbox.internal.trace.ParentSpan;
 
 /**
  * Counts the free connections of a pool by borrowing them for a moment, since Jakarta EE has no way to ask. A count is a lower
@@ -69,7 +70,8 @@ public final class PoolMeter {
         Requests requests = new Requests();
         try {
             for (int i = 0; i < wanted; i++) {
-                threads.newThread(() -> hold(requests)).start();
+                threads.newThread(() -> ParentSpan.unsampled().run(() -> hold(requests)))
+                        .start();
                 unfinished.incrementAndGet();
             }
             requests.begun.complete(true);

@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.awaitility.core.ConditionFactory;
@@ -112,10 +114,12 @@ abstract class TracingContract {
     void requestsThatAreNotSampledExportNothing() throws Exception {
         Instant start = Instant.now();
 
-        for (int i = 0; i < 20; i++) {
-            String order = "unsampled-" + i;
-            awaitCalls(order, place(order, !SAMPLED, ""), "{}");
+        // A burst, since busy channels also count the pool's free connections.
+        Map<String, String> traces = new HashMap<>();
+        for (int i = 0; i < 100; i++) {
+            traces.put("unsampled-" + i, place("unsampled-" + i, !SAMPLED, ""));
         }
+        traces.forEach((order, trace) -> awaitCalls(order, trace, "{}"));
 
         assertThat(spansSince(start)).isEmpty();
     }
