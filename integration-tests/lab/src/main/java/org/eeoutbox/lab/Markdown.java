@@ -114,6 +114,9 @@ public final class Markdown {
 
         @Override
         public void visit(FencedCodeBlock block) {
+            if (block.getInfo().equals("mermaid")) {
+                return; // A diagram is no sample.
+            }
             samples.add(
                     new Sample(position(block), heading, true, block.getInfo(), fileAbove(block), block.getLiteral()));
         }

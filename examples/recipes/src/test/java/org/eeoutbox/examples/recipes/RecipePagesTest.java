@@ -21,7 +21,7 @@ class RecipePagesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ../../docs/topics/recipes.md | PaymentWebhook PaymentReceived Receipts ReportDue DailyReport DeadLetters
+            ../../docs/topics/recipes.md | PaymentWebhook PaymentReceived Receipts ReportDue DailyReport DeadLetters InvalidRecords FileArchive
             README.md             | Refunds
             """)
     void aPageShowsItsClassesWithTheirImports(Path page, String classes) throws IOException {
