@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.inbox;
 
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,14 +12,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.spi.InboxCounts;
 
 /** Counts deliveries, and logs those that an operator may want to know of. Safe for use by several threads. */
-final class Deliveries implements InboxCounts {
+final class Deliveries implements InboxCounts, InboxOnlyConsumer.Source {
 
     private final Map<String, Map<Kind, LongAdder>> counts = new ConcurrentHashMap<>();
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private final InboxOnlyFailures inboxOnly;
     private final InboxLog log;
     private final boolean withAggregate;
 
@@ -25,10 +29,13 @@ final class Deliveries implements InboxCounts {
      * No deliveries yet.
      *
      * @param consumers those that are known
+     * @param inboxOnly is told of each failure
      * @param nanoClock a monotonic clock in nanoseconds
      * @param withAggregate whether messages name an event's aggregate, which an erasure cannot remove from a log
      */
-    Deliveries(Collection<String> consumers, LongSupplier nanoClock, boolean withAggregate) {
+    Deliveries(
+            Collection<String> consumers, InboxOnlyFailures inboxOnly, LongSupplier nanoClock, boolean withAggregate) {
+        this.inboxOnly = inboxOnly;
         this.withAggregate = withAggregate;
         this.log = new InboxLog(nanoClock);
         consumers.forEach(this::counters);
@@ -48,9 +55,21 @@ final class Deliveries implements InboxCounts {
         counters(consumer).get(kind).increment();
         if (kind == Kind.FAILED || kind == Kind.REJECTED) {
             failing.add(consumer);
+            inboxOnly.add(consumer);
         } else if (kind != Kind.GAP && kind != Kind.INVERSION) {
             failing.remove(consumer);
         }
+    }
+
+    /** For a call that has returned in its caller's transaction. A rollback shows in the console, but in no metric. */
+    void watchCommit(String consumer, TransactionSynchronizationRegistry registry) {
+        counters(consumer);
+        inboxOnly.addUnlessCommitted(consumer, registry);
+    }
+
+    @Override
+    public List<InboxOnlyConsumer> inboxOnlyConsumers() {
+        return inboxOnly.describe(consumers());
     }
 
     @Override

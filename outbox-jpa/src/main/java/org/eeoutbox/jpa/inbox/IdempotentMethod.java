@@ -23,6 +23,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 
@@ -223,6 +224,16 @@ final class IdempotentMethod {
     /** The channels that the method reads; empty if it is not called by Reactive Messaging. */
     Set<String> channels() {
         return new TreeSet<>(signature.channels());
+    }
+
+    /** A method that takes a JMS message counts as a message-driven bean's, which may also be declared in XML or delegate to it. */
+    Caller caller() {
+        if (!channels().isEmpty()) {
+            return Caller.REACTIVE_MESSAGING;
+        }
+        boolean messageDriven = is(signature.beanClass(), "jakarta.jms.MessageListener")
+                || Arrays.stream(method.getParameterTypes()).anyMatch(type -> is(type, "jakarta.jms.Message"));
+        return messageDriven ? Caller.MESSAGE_DRIVEN_BEAN : Caller.APPLICATION;
     }
 
     boolean takesMessage() {

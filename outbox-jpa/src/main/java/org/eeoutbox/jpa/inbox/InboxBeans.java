@@ -7,6 +7,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.InstantSource;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Log;
@@ -36,7 +37,9 @@ public class InboxBeans {
         boolean withAggregate = new ConfigReader(deployment.config())
                 .get(Setting.LOG_AGGREGATE_ID)
                 .flag();
-        return new Deliveries(deployment.consumers(), System::nanoTime, withAggregate);
+        InboxOnlyFailures inboxOnly =
+                new InboxOnlyFailures(deployment.typedConsumers(), deployment.callers(), InstantSource.system());
+        return new Deliveries(deployment.consumers(), inboxOnly, System::nanoTime, withAggregate);
     }
 
     /**

@@ -26,6 +26,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
@@ -209,6 +210,18 @@ public class InboxDeployment {
         Set<String> consumers = new TreeSet<>(typedConsumers);
         methods.forEach(method -> consumers.add(method.consumer()));
         return consumers;
+    }
+
+    /** Returns the names of the {@code @Idempotent} consumers that the outbox calls itself. */
+    Set<String> typedConsumers() {
+        return typedConsumers;
+    }
+
+    /** Returns who calls each of the other {@code @Idempotent} consumers. */
+    Map<String, Caller> callers() {
+        Map<String, Caller> callers = new HashMap<>();
+        methods.forEach(method -> callers.putIfAbsent(method.consumer(), method.caller()));
+        return callers;
     }
 
     /** Maps each consumer to the names that it had up to release 5, except names that any consumer still uses. */

@@ -341,6 +341,9 @@ public class TransactionalInbox implements Inbox {
         }
         registry.registerInterposedSynchronization(
                 new AfterCommit(() -> deliveries.add(delivery.consumer(), Kind.PROCESSED)));
+        if (delivery.inCallersTransaction() && batch == null) {
+            deliveries.watchCommit(delivery.consumer(), registry);
+        }
         return Outcome.PROCESSED;
     }
 

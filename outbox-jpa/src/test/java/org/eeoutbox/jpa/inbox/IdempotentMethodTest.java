@@ -25,6 +25,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -199,6 +200,12 @@ class IdempotentMethodTest {
                 .filteredOn(method -> method.getName().equals(name))
                 .map(method -> IdempotentMethod.suitsTheInbox(ConsumerSignature.of(Refused.class, method)))
                 .containsExactly(consumer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jms, MESSAGE_DRIVEN_BEAN", "record, REACTIVE_MESSAGING", "byText, APPLICATION"})
+    void theSignatureShowsWhoCallsAMethod(String name, Caller caller) {
+        assertThat(of(Served.class, name).caller()).isEqualTo(caller);
     }
 
     @Test

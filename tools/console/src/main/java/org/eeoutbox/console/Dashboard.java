@@ -16,6 +16,7 @@ import org.eeoutbox.console.Queries.Channels;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.ChannelCounts;
+import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.operations.ChannelStatus;
@@ -28,9 +29,15 @@ import org.eeoutbox.operations.Count;
  *
  * @param troubled the number of channels and consumers that need attention
  * @param slowCalls the longest of each consumer on this node
+ * @param destinations where the nodes publish each channel, such as {@code jms:orders}
  */
 record Dashboard(
-        List<Group> groups, Count quarantined, int troubled, List<ConsumerPause> pauses, List<SlowCall> slowCalls) {
+        List<Group> groups,
+        Count quarantined,
+        int troubled,
+        List<ConsumerPause> pauses,
+        List<SlowCall> slowCalls,
+        Map<String, String> destinations) {
 
     /** From this age on, a status describes its backlog. */
     private static final Duration BACKLOG_AGE = Duration.ofSeconds(10);
@@ -154,7 +161,17 @@ record Dashboard(
                 sum("", overview.channels()).quarantined(),
                 troubled.size(),
                 overview.pausedConsumers(),
-                longestOfEachConsumer(overview.slowCalls()));
+                longestOfEachConsumer(overview.slowCalls()),
+                destinations(overview));
+    }
+
+    /** The running nodes are listed first. */
+    private static Map<String, String> destinations(Channels overview) {
+        Map<String, String> destinations = new HashMap<>();
+        for (NodeSummary node : overview.nodes()) {
+            node.publishes().forEach(each -> destinations.putIfAbsent(each.channel(), each.destination()));
+        }
+        return destinations;
     }
 
     /** The node lists the longest calls first. */

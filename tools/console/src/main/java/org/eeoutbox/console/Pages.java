@@ -10,8 +10,10 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.operations.EventWords;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.operations.AggregateView;
+import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.EventView;
 import org.eeoutbox.spi.Tenants;
 
 /** The HTML routes. */
@@ -84,7 +86,7 @@ final class Pages implements Frontend {
                 html.put("lagData", ConsoleJson.write(LagPoint.byChannel(overview)));
                 html.put("dashboard", dashboards.put(storeName(in), overview));
             } else {
-                countTrouble(store, in);
+                putDashboard(store, in);
             }
             html.finish(200, query.path());
         } catch (RuntimeException e) {
@@ -104,7 +106,7 @@ final class Pages implements Frontend {
         EventCriteria all = query == Query.EVENTS
                 ? EventCriteria.in(in.state())
                 : EventCriteria.in(EventState.WAITING).scheduled();
-        countTrouble(store, in);
+        putDashboard(store, in);
         html.put("suggestions", Suggestions.of(store.operations, all, dashboards.get(storeName(in), store)));
         if (exchange.isOperator() && all.state() == EventState.QUARANTINED) {
             html.put("selectable", true);
@@ -112,8 +114,16 @@ final class Pages implements Frontend {
         }
     }
 
-    private void countTrouble(Backend store, Parameters in) {
-        html.put("dashboard", dashboards.get(storeName(in), store).orElse(null));
+    private void putDashboard(Backend store, Parameters in) {
+        Optional<Dashboard> dashboard = dashboards.get(storeName(in), store);
+        html.put("dashboard", dashboard.orElse(null));
+        adviseOnMissingRecords(dashboard.map(Dashboard::destinations).orElse(Map.of()));
+    }
+
+    private void adviseOnMissingRecords(Map<String, String> destinations) {
+        InboxOnlyAdvice advice = InboxOnlyAdvice.of(backend.inboxes);
+        html.put("consumerAdvice", new OptionalText<>(ConsumerView.class, advice::whereIs));
+        html.put("eventAdvice", new OptionalText<>(EventView.class, event -> advice.whereIs(event, destinations)));
     }
 
     private void warnOfPrivileges(ConsoleRoute page, Backend store, Parameters in) {
@@ -146,7 +156,7 @@ final class Pages implements Frontend {
             Parameters in = Search.inTenantsStore(backend, given);
             Backend store = new StoreChoice(backend, html).choose(Query.SEARCH, in);
             found = Search.run(store, in);
-            countTrouble(store, in);
+            putDashboard(store, in);
         } catch (OutboxOperationException noSuchTenantOrStore) {
             found = new Search(List.of(), List.of(), List.of(String.valueOf(noSuchTenantOrStore.getMessage())));
         }

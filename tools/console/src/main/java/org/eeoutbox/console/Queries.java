@@ -101,7 +101,8 @@ record Queries(Backend backend) {
 
     record Parked(String consumer, String channel, ChannelStatus status) {}
 
-    record Deliveries(String name, boolean failing, boolean failedElsewhere, Map<String, Long> counts) {}
+    record Deliveries(
+            String name, boolean failing, boolean failedElsewhere, Optional<String> notice, Map<String, Long> counts) {}
 
     Record run(Query query, Parameters in) {
         return switch (query) {
@@ -177,6 +178,8 @@ record Queries(Backend backend) {
         busiest.keySet()
                 .removeIf(name -> !node.containsKey(name) || !node.get(name).local());
         DiagnosedOverview overview = DiagnosedOverview.read(backend.inspection, busiest);
+        List<String> notices = new ArrayList<>(overview.notices());
+        notices.addAll(InboxOnlyAdvice.of(backend.inboxes).notices(Instant.now()));
         return new Channels(
                 overview.at(),
                 overview.rows().stream()
@@ -192,7 +195,7 @@ record Queries(Backend backend) {
                 backend.inspection.pausedChannels(),
                 backend.inspection.pausedConsumers(),
                 backend.inspection.consumerGaps(),
-                overview.notices(),
+                notices,
                 backend.relay.stalledConsumers(),
                 backend.relay.slowCalls(),
                 backend.relay.incoming().stream().map(IncomingSummary::of).toList(),
@@ -284,7 +287,8 @@ record Queries(Backend backend) {
         for (InboxCounts.Kind kind : InboxCounts.Kind.values()) {
             counts.put(kind.name().toLowerCase(Locale.ROOT), inbox.count(name, kind));
         }
-        return new Deliveries(
-                name, inbox.isFailing(name), !typed && inbox.count(name, InboxCounts.Kind.FAILED) > 0, counts);
+        Optional<String> notice = InboxOnlyAdvice.of(List.of(inbox)).noticeOf(name, Instant.now());
+        boolean failedElsewhere = notice.isPresent() || (!typed && inbox.count(name, InboxCounts.Kind.FAILED) > 0);
+        return new Deliveries(name, inbox.isFailing(name), failedElsewhere, notice, counts);
     }
 }

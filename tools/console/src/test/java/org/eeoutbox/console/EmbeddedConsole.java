@@ -18,6 +18,7 @@ import org.apache.catalina.authenticator.BasicAuthenticator;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
@@ -37,6 +38,7 @@ abstract class EmbeddedConsole {
     static final Map<String, String> REASON = Map.of("reason", Tables.MARKUP);
     private static volatile List<StalledConsumer> stalled = List.of();
     private static volatile List<IncomingStatus> incoming = List.of();
+    private static volatile List<InboxOnlyConsumer> inboxOnly = List.of();
     private static volatile Map<String, RelayStatus.Channel> relayed = Map.of();
     private static volatile Optional<String> problem = Optional.of(Tables.MARKUP);
 
@@ -133,6 +135,10 @@ abstract class EmbeddedConsole {
         incoming = List.of(channels);
     }
 
+    static void haveOnlyTheInbox(InboxOnlyConsumer... consumers) {
+        inboxOnly = List.of(consumers);
+    }
+
     /** Replaces the node's one channel. */
     static void relay(Map<String, RelayStatus.Channel> channels) {
         relayed = channels;
@@ -146,6 +152,7 @@ abstract class EmbeddedConsole {
     void resetNode() {
         stall();
         receive();
+        haveOnlyTheInbox();
         relay(Map.of());
         problem = Optional.of(Tables.MARKUP);
     }
@@ -210,7 +217,12 @@ abstract class EmbeddedConsole {
         }
     }
 
-    private static final class FailingConsumer implements InboxCounts {
+    private static final class FailingConsumer implements InboxCounts, InboxOnlyConsumer.Source {
+        @Override
+        public List<InboxOnlyConsumer> inboxOnlyConsumers() {
+            return inboxOnly;
+        }
+
         @Override
         public Set<String> consumers() {
             return Set.of(Tables.MARKUP);

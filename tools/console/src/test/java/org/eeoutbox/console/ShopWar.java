@@ -15,6 +15,7 @@ import org.eeoutbox.console.incident.Checkout;
 import org.eeoutbox.console.incident.Order;
 import org.eeoutbox.console.incident.Shipping;
 import org.eeoutbox.console.incident.TaxedShop;
+import org.eeoutbox.console.mdb.Invoice;
 import org.eeoutbox.console.roles.Invoices;
 import org.eeoutbox.console.roles.WithoutRole;
 import org.eeoutbox.console.shop.FormLogin;
@@ -125,6 +126,38 @@ final class ShopWar {
         War war = base(directory.resolve("shop.war"), ".*", "outbox.defaults=3\nconsole.password=" + Client.PASSWORD)
                 .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
         for (Class<?> type : List.of(Shop.class, Login.class, TaxedShop.class)) {
+            war.withClass(type);
+        }
+        return war.path();
+    }
+
+    /** Sends orders to the queue jms/orders, which a message-driven bean reads. */
+    static Path withMessageDrivenBean(Path directory) throws IOException {
+        War war = base(directory.resolve("shop.war"), "(?!.*(kafka|zstd|lz4|snappy)).*", """
+                console.password=%s
+                outbox.defaults=5
+                mp.messaging.outgoing.orders.connector=outbox-jms
+                mp.messaging.outgoing.orders.destination=jms/orders
+                mp.messaging.outgoing.orders.message-type=text
+                """.formatted(Client.PASSWORD))
+                .withLibrary(Classpath.jar("org.eeoutbox.jms.JmsLog"))
+                .withLibrary(Classpath.connectorSupport())
+                .withResource("META-INF/persistence.xml", """
+                        <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                          <persistence-unit name="shop">
+                            <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+                            <properties>
+                              <property name="jakarta.persistence.schema-generation.database.action" value="create"/>
+                            </properties>
+                          </persistence-unit>
+                        </persistence>
+                        """);
+        for (Class<?> type : List.of(
+                Shop.class,
+                Login.class,
+                Invoice.class,
+                org.eeoutbox.console.mdb.Orders.class,
+                org.eeoutbox.console.mdb.Billing.class)) {
             war.withClass(type);
         }
         return war.path();
