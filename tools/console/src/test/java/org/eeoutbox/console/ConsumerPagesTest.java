@@ -72,6 +72,17 @@ class ConsumerPagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void theDeliveriesHaveHeadingsInPlainWordsThatThePageExplains() {
+        var deliveries = VIEWER.get("consumers").html().expectFirst("[aria-label=Deliveries]");
+
+        assertThat(deliveries.text()).doesNotContainIgnoringCase("inversion").doesNotContain("unordered");
+        assertThat(deliveries.select("th").eachText())
+                .containsAll(deliveries.select("dt").eachText())
+                .contains("Out of order", "Duplicates ignored");
+        assertThat(deliveries.select("dt").eachText()).contains("Out of order", "Duplicates ignored");
+    }
+
+    @Test
     void theOverviewShowsStalledConsumersAlthoughTheTablesAreInOrder() {
         TABLES.postpone("running", "running");
         letTheNodePublish();
