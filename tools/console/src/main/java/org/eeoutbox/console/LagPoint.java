@@ -10,7 +10,8 @@ import org.eeoutbox.internal.relay.RelayStatus.Sample;
 /**
  * One point of the overview's lag chart.
  *
- * @param lag empty if nothing was acked. The line then has a gap, since zero would show a channel that is stuck as up to date
+ * @param lag empty if nothing was acked, or only events whose lag is not measured. The chart then has a gap, since zero would show
+ *     a channel that is stuck as up to date
  */
 record LagPoint(Optional<Duration> lag) {
 
@@ -27,6 +28,6 @@ record LagPoint(Optional<Duration> lag) {
     }
 
     private static LagPoint of(Sample sample) {
-        return new LagPoint(sample.perSecond() > 0 ? Optional.of(sample.lag()) : Optional.empty());
+        return new LagPoint(sample.lag().isZero() ? Optional.empty() : Optional.of(sample.lag()));
     }
 }

@@ -73,6 +73,19 @@ class SickConsumerPagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void theLagChartHasNoValueForReplaysAndUnorderedEventsWhoseLagIsNotMeasured() {
+        List<Sample> samples = List.of(new Sample(Instant.EPOCH, 0.2, Duration.ZERO));
+        relay(Map.of(Tables.MARKUP, new Channel(Optional.empty(), samples, /* local= */ true)));
+
+        String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
+
+        assertThat(ConsoleJson.object("lags", points)
+                        .getJsonArray(Tables.MARKUP)
+                        .getJsonObject(0))
+                .isEmpty();
+    }
+
+    @Test
     void anOpenCircuitBreakerDoesNotReadAsARequest() {
         TABLES.postpone("retry", "circuit-open");
         TABLES.park("orders@billing", "1");

@@ -14,46 +14,60 @@ const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 19);
 // A consumer's parked events are on a channel named like orders@billing.
 const title = ({ name }) => name.replace("@", " › ");
 const peak = (values) => Math.max(0, ...(values ?? []));
+const duration = (seconds) => (seconds && seconds < 1 ? `${Number((seconds * 1000).toFixed(1))} ms` : `${Number(seconds.toFixed(1))} s`);
+// With so few measurements, a line would fall apart into dots. Joining them would show values that were never measured.
+const isSparse = (values) => values.filter((value) => value != null).length < values.length / 2;
+const LINE = uPlot.paths.linear();
+const BARS = uPlot.paths.bars({ size: [0.8] });
 const charts = new Map();
 const colors = new Map();
 // The tables keep no history of the oldest pending event's age, so this page collects it: time -> channel -> seconds.
 const pendingAges = new Map();
 
-function createChart(element, lines, data) {
+function createChart(element, lines, data, format) {
   const axis = { stroke: theme("--muted"), grid: { stroke: theme("--line"), width: 1 }, ticks: { show: false } };
+  const valueAxis = format ? { ...axis, size: 60, values: (_chart, ticks) => ticks.map((tick) => (tick ? format(tick) : "0")) } : axis;
   const options = {
     width: element.clientWidth,
     height: HEIGHT,
     cursor: { y: false, drag: { x: false } },
-    scales: { y: { range: (_chart, _min, max) => [0, max * 1.15 || 1] } },
-    axes: [{ ...axis, size: 30, space: 70, values: (_chart, times) => times.map((time) => clock(time).slice(0, 5)), incrs: [60, 120] }, axis],
+    // The latest bar needs half a sample's width on its right.
+    scales: { x: { range: (_chart, min, max) => [min, max + REFRESH_MILLIS / 2000] }, y: { range: (_chart, _min, max) => [0, max * 1.15 || 1] } },
+    axes: [{ ...axis, size: 30, space: 70, values: (_chart, times) => times.map((time) => clock(time).slice(0, 5)), incrs: [60, 120] }, valueAxis],
     series: [
       { label: "Time", value: (_chart, time) => (time ? clock(time) : "now") },
-      ...lines.map(({ label, color, dash, gaps }) => ({
+      ...lines.map(({ label, color, dash, bars, gaps }) => ({
         label,
         dash,
         stroke: color,
-        fill: dash || lines.length > 2 ? undefined : `${color}22`,
-        width: 2,
+        fill: bars ? `${color}99` : dash || lines.length > 2 ? undefined : `${color}22`,
+        width: bars ? 1 : 2,
+        paths: bars ? BARS : LINE,
         spanGaps: Boolean(dash),
-        // A value between two gaps has no line.
-        points: { show: Boolean(dash || gaps), size: 4 },
-        value: (chart, value, series, index) => (index == null ? chart.data?.[series]?.at(-1) : value) ?? "–",
+        // A value between two gaps has no line, and a bar may be too low to see.
+        points: { show: Boolean(dash || gaps), size: 4, fill: color },
+        value: (chart, value, series, index) => {
+          const shown = index == null ? chart.data?.[series]?.at(-1) : value;
+          if (shown == null) {
+            return gaps ? "not measured" : "–";
+          }
+          return format ? format(shown) : shown;
+        },
       })),
     ],
   };
   return new uPlot(options, data, element);
 }
 
-function plot(id, times, lines) {
+function plot(id, times, lines, format) {
   const data = [times, ...lines.map((line) => line.values)];
-  const labels = JSON.stringify(lines.map((line) => [line.label, line.color]));
+  const labels = JSON.stringify(lines.map((line) => [line.label, line.color, line.bars]));
   const existing = charts.get(id);
   if (existing?.labels === labels) {
     existing.chart.setData(data);
   } else {
     existing?.chart.destroy();
-    charts.set(id, { labels, chart: createChart(byId(id), lines, data) });
+    charts.set(id, { labels, chart: createChart(byId(id), lines, data, format) });
   }
   charts.get(id).chart.setLegend({ idx: null });
 }
@@ -111,7 +125,8 @@ function draw(data) {
     return all;
   };
   plot("throughput", times, lines("rates"));
-  plot("lag", times, [...lines("acked", { gaps: true }), ...lines("pending", { dash: [5, 5] }, ", pending")]);
+  const acked = lines("acked", { gaps: true }).map((line) => ({ ...line, bars: isSparse(line.values) }));
+  plot("lag", times, [...acked, ...lines("pending", { dash: [5, 5] }, ", pending")], duration);
 }
 
 // Keeps the focus, and how far the tables are scrolled.
