@@ -26,6 +26,7 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
 import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.KnownAttributes;
@@ -358,9 +359,20 @@ public final class KeyAudit {
             boolean own = knownConnector(key).orElse("").startsWith("outbox-");
             String advice =
                     "no event and no consumer uses that channel. The application's channels are " + channels + ".";
+            if (key.matches(OUTGOING + "*." + CONNECTOR)) {
+                advice += " To publish to it with Outbox.append, set '" + channelsLine(key) + "'.";
+            }
             IgnoredKey unused = new IgnoredKey(key.text(), Kind.CHANNEL, advice);
             rules.put(prefix, (each, attribute) -> own && each.equals(key) ? Optional.of(unused) : Optional.empty());
         }
+    }
+
+    /** The setting that adds the channel of an outgoing connector's key to those that are listed already. */
+    private String channelsLine(ConfigKey connectorKey) {
+        String prefix = unquoted(connectorKey.head().meant());
+        String channel = prefix.substring(OUTGOING.length(), prefix.length() - 1);
+        String listed = value(Channels.CHANNELS_KEY).map(names -> names + ",").orElse("");
+        return Channels.CHANNELS_KEY + "=" + listed + channel;
     }
 
     private void add(Collection<String> prefixes, Rule rule) {

@@ -420,6 +420,32 @@ class MessagingKeysTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # settings                                                              | line to paste
+            out.mail.connector=outbox-kafka                                         | outbox.channels=mail
+            out."shop.mail".connector=outbox-kafka                                  | outbox.channels=shop.mail
+            MP_MESSAGING_OUTGOING_MAIL_CONNECTOR=outbox-kafka                       | outbox.channels=mail
+            outbox.channels=a,b out.a.connector=outbox-kafka out.b.connector=outbox-kafka out.invoices.connector=outbox-kafka | outbox.channels=a,b,invoices
+            """)
+    void anUnusedOutgoingConnectorNamesTheLineThatDeclaresItsChannel(String settings, String line) {
+        assertThat(PlanLog.of(() -> ignored(facts(config(settings(settings)), List.of(), Map.of(), WAR))))
+                .singleElement()
+                .asString()
+                .contains("OUTBOX-250", "Outbox.append", "'" + line + "'");
+
+        DeploymentFacts corrected = facts(config(settings(settings + " " + line)), List.of(), Map.of(), WAR);
+        assertThat(ignored(corrected)).isEmpty();
+        assertThat(deploy(corrected).relayed()).contains(line.replaceFirst(".*[=,]", ""));
+    }
+
+    @Test
+    void anUnusedIncomingConnectorDoesNot() {
+        assertThat(ignored(facts("orders", "in.mail.connector=outbox-kafka", WAR)))
+                .singleElement()
+                .satisfies(ignored -> assertThat(ignored.advice()).doesNotContain("outbox.channels"));
+    }
+
     /** A serializer of the application. */
     public static class CustomSerializer extends ByteArraySerializer {}
 
