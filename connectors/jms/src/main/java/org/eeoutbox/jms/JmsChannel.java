@@ -10,6 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.connector.HeartbeatListener;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
@@ -17,13 +18,14 @@ import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.jspecify.annotations.Nullable;
 
 /** The relay's view of one JMS channel. Thread-safe. */
-final class JmsChannel implements BoundChannel {
+final class JmsChannel implements BoundChannel, HeartbeatListener {
 
     private static final int PROBE_SECONDS = 3;
 
     private final JmsSettings settings;
     private final DestinationTemplate destination;
     private final QueueDurability durability;
+    private final JndiCheck names;
     private @Nullable FutureTask<Boolean> probe;
     private @Nullable Thread probeThread;
 
@@ -31,6 +33,8 @@ final class JmsChannel implements BoundChannel {
         this.settings = settings;
         this.destination = destination;
         this.durability = new QueueDurability(settings);
+        this.names = new JndiCheck(
+                settings, task -> ServerThreads.factory().newThread(task).start(), System::nanoTime);
     }
 
     @Override
@@ -93,6 +97,11 @@ final class JmsChannel implements BoundChannel {
     @Override
     public Optional<String> warning() {
         return durability.warning();
+    }
+
+    @Override
+    public void heartbeat() {
+        names.runIfDue();
     }
 
     @Override

@@ -11,6 +11,7 @@ enum JmsLog implements LogMessage {
             503,
             Level.WARNING,
             "The queue '%s' of channel '%s' is not durable, so the broker's next restart loses its events. Let it drain, and create it again as a durable one; in a *-jms.xml, add <durable>true</durable> and restart the server, since a redeployment keeps the queue."),
+    NOT_IN_JNDI(504, Level.WARNING, "Channel '%s' cannot publish, so its events will wait in the outbox. %s."),
     RECOVERED(541, Level.INFO, "Channel '%s' is receiving from JMS again.");
 
     @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.

@@ -66,18 +66,31 @@ final class Provider {
     }
 
     Destination destination(Session session, String name) throws JMSException {
-        try {
-            if (settings.isJndiDestination()) {
-                return lookUp(name, Destination.class);
-            }
-            return settings.topic ? session.createTopic(name) : session.createQueue(name);
-        } catch (NamingException | JMSException e) {
-            // Artemis reports an unknown name with a plain JMSException.
-            JMSException missing = new InvalidDestinationException(
-                    "Cannot resolve '" + name + "'. Create it, or correct '" + settings.destinationAttribute + "'");
-            missing.initCause(e);
-            throw missing;
+        if (settings.isJndiDestination()) {
+            return jndiDestination(name);
         }
+        try {
+            return settings.topic ? session.createTopic(name) : session.createQueue(name);
+        } catch (JMSException e) {
+            // Artemis reports an unknown name with a plain JMSException.
+            throw unresolved(name, e);
+        }
+    }
+
+    /** Needs no connection to the broker. */
+    Destination jndiDestination(String name) throws JMSException {
+        try {
+            return lookUp(name, Destination.class);
+        } catch (NamingException e) {
+            throw unresolved(name, e);
+        }
+    }
+
+    private JMSException unresolved(String name, Exception cause) {
+        JMSException missing = new InvalidDestinationException(
+                "Cannot resolve '" + name + "'. Create it, or correct '" + settings.destinationAttribute + "'");
+        missing.initCause(cause);
+        return missing;
     }
 
     private <T> T lookUp(String name, Class<T> type) throws NamingException {

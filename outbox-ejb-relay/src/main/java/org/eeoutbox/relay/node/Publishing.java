@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.connector.HeartbeatListener;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogText;
@@ -209,11 +210,18 @@ final class Publishing {
                 delivery.ifPresent(DeliveryEngine::refreshFormerChannels);
             }
             stores.tick(pace.isDue());
-            plan.channels().forEach(this::warning);
+            plan.channels().forEach(channel -> plan.bound(channel).ifPresent(Publishing::heartbeat));
             if (!pace.isFailing()) {
                 unserved.checkIfDue();
             }
         });
+    }
+
+    private static void heartbeat(BoundChannel channel) {
+        channel.warning();
+        if (channel instanceof HeartbeatListener listener) {
+            listener.heartbeat();
+        }
     }
 
     UnservedEvents unserved() {
