@@ -17,6 +17,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.spi.ApplicationLoader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the problems of one deployment from capture, the inbox and the relay, and reports them together. Thread-safe.
@@ -36,6 +37,7 @@ public final class DeploymentReport {
     private final Problems problems = new Problems();
     private final List<Runnable> previews = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Supplier<?>> offered = new ConcurrentHashMap<>();
+    private volatile @Nullable String rootCause;
 
     /** The owner is a class of the outbox, by which the application's class loader is found. */
     public DeploymentReport(Class<?> owner) {
@@ -76,6 +78,12 @@ public final class DeploymentReport {
         return problems;
     }
 
+    /** Adds a problem that makes other checks fail or mislead, and is therefore reported alone. */
+    public void addRootCause(String message) {
+        rootCause = message;
+        problems.add(message);
+    }
+
     /** Registers the preview of a later check. It must change nothing, and what it logs is dropped. */
     public void addPreview(Runnable check) {
         previews.add(check);
@@ -99,6 +107,10 @@ public final class DeploymentReport {
 
     /** Throws the whole report if a check has failed. A preview alone fails nothing here, since extensions may still add beans. */
     public void throwIfAny() {
+        String alone = rootCause;
+        if (alone != null) {
+            throw new OutboxConfigurationException(alone);
+        }
         if (!problems.isEmpty()) {
             runPreviews();
             problems.throwIfAny();

@@ -10,6 +10,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.RelayMode;
@@ -23,6 +24,17 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
     private static final String MISSING = "needs Reactive Messaging, which this application lacks. To add it, use"
             + " outbox-starter-payara on Payara and GlassFish; use outbox-starter and enable the subsystem on WildFly,"
             + " or the feature mpReactiveMessaging-3.0 on Open Liberty. On Quarkus, add its messaging extension.";
+    private static final String MISSING_IN_EAR = "needs Reactive Messaging, which this application lacks. WildFly has a"
+            + " subsystem for it, and Open Liberty the feature mpReactiveMessaging-3.0. Keep outbox-starter-ear, since the"
+            + " other starters are for WARs.";
+
+    private static boolean hasEarStarter() {
+        return HostLoaders.of(UnfedChannels.class).isPresent();
+    }
+
+    private static String missing() {
+        return hasEarStarter() ? MISSING_IN_EAR : MISSING;
+    }
 
     /** The problem of an application that has channels to relay, and not even the API of Reactive Messaging. */
     Optional<OutboxConfigurationException> withoutApi(Set<String> relayed) {
@@ -31,7 +43,11 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
                 : Optional.of(new OutboxConfigurationException(
                         "Publishing needs Reactive Messaging, which is missing: on Payara add"
                                 + " outbox-smallrye, on WildFly enable the subsystem, on Open Liberty enable the"
-                                + " feature mpReactiveMessaging-3.0. Or use outbox-starter-local, which needs none of them."
+                                + " feature mpReactiveMessaging-3.0. Or use "
+                                + (hasEarStarter()
+                                        ? "outbox-starter-ear with all its dependencies"
+                                        : "outbox-starter-local")
+                                + ", which needs none of them."
                                 + " If another server publishes, set '" + RelayMode.KEY + "' to 'off'."));
     }
 
@@ -77,8 +93,8 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
         throw new OutboxConfigurationException(
                 MessagingEnvironment.isOwn(name)
                         ? subject + "is not in the application or cannot be loaded. Add the dependency org.eeoutbox:"
-                                + name + " with its dependencies, beside outbox-starter-local."
-                        : subject + MISSING + " " + alternative);
+                                + name + " with its dependencies."
+                        : subject + missing() + " " + alternative);
     }
 
     /** Checks an enabled bean, once the outbox has taken its typed consumers over. */
@@ -131,7 +147,7 @@ record UnfedChannels(MessagingSupport messaging, Config config) {
             if (incoming.value(CONNECTOR).filter(MessagingEnvironment::isOwn).isPresent()) {
                 requireIncoming(incoming);
             }
-            throw new OutboxConfigurationException(subject + "it " + MISSING + " " + advice);
+            throw new OutboxConfigurationException(subject + "it " + missing() + " " + advice);
         }
         if (Stream.of(incoming, outgoing)
                 .flatMap(each -> each.value(CONNECTOR).stream())

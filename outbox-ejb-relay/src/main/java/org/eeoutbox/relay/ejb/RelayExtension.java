@@ -18,6 +18,7 @@ import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.LibertyDeployment;
+import org.eeoutbox.internal.host.Packaging;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
 import org.eeoutbox.spi.ApplicationLoader;
@@ -37,10 +38,10 @@ public class RelayExtension implements Extension {
     private static final String NO_EJB =
             "The application would store events that nothing publishes: the relay is a singleton EJB, and the server"
                     + " has not deployed it. %s If another server publishes, set '" + RelayMode.KEY + "' to 'off'.";
-    private static final String EJB_SETUP = "In an EAR, let the EJB jar that holds the persistence unit depend on"
-            + " org.eeoutbox:outbox-starter-ear, and remove the other starters from all modules. A WAR needs Jakarta"
-            + " Enterprise Beans Lite (on Open Liberty, the features enterpriseBeansLite-4.0 and concurrent-3.0), and"
-            + " descriptors that are not metadata-complete.";
+    private static final String EAR_SETUP = "In an EAR, let the EJB jar that holds the persistence unit depend on"
+            + " org.eeoutbox:outbox-starter-ear, and remove the other starters from all modules. ";
+    private static final String WAR_SETUP = "A WAR needs Jakarta Enterprise Beans Lite (on Open Liberty, the features"
+            + " enterpriseBeansLite-4.0 and concurrent-3.0), and descriptors that are not metadata-complete.";
     private static final String STALE_EJB = "The server still uses the EJB classes of an earlier deployment of this"
             + " application, as Open Liberty does after a definition error of CDI. The relay cannot start with those."
             + " Deploy the application again. Restart the server if that fails too.";
@@ -99,7 +100,8 @@ public class RelayExtension implements Extension {
                     + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"
                     + " org.eeoutbox:outbox-ejb-relay from the dependencies that 'mvn dependency:tree' shows with it.");
         } else if (stores && outboxes.contains(OWN) && !relays.contains(OWN) && !isOff()) {
-            String fix = LibertyDeployment.featureAdvice().orElse(EJB_SETUP);
+            String setup = Packaging.isInEar(RelayExtension.class) ? EAR_SETUP + WAR_SETUP : WAR_SETUP;
+            String fix = LibertyDeployment.featureAdvice().orElse(setup);
             problems.add(outboxes.containsAll(relays) ? NO_EJB.formatted(fix) : STALE_EJB);
         }
         outboxes.clear();

@@ -1,23 +1,18 @@
 package org.eeoutbox.jpa.capture;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.util.ArrayList;
-import java.util.Collections;
+import static org.eeoutbox.jpa.wiring.UnitDescriptors.all;
+import static org.eeoutbox.jpa.wiring.UnitDescriptors.includesOutbox;
+import static org.eeoutbox.jpa.wiring.UnitDescriptors.texts;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.persistence.GenerationSettings;
-import org.eeoutbox.jpa.wiring.ModuleExtension;
+import org.eeoutbox.jpa.wiring.UnitDescriptors;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 /**
  * The unit that the outbox is a part of. On a server, the application's persistence.xml describes it (Jakarta Persistence 3.1, section
@@ -31,24 +26,21 @@ import org.xml.sax.SAXException;
 public record PersistenceUnit(String name, String dataSource, boolean generatesTables, boolean namesTenantResolver) {
 
     /** What makes the outbox a part of a unit. */
-    public static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
+    public static final String MAPPING_FILE = UnitDescriptors.MAPPING_FILE;
 
     private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 
     /** Finds the one unit that includes the outbox's mapping file, and checks that it can serve. */
     static PersistenceUnit find(ClassLoader loader) {
         List<Element> units =
-                all(loader).stream().filter(PersistenceUnit::includesOutbox).toList();
-        if (units.size() != 1) {
-            throw new OutboxConfigurationException((units.isEmpty()
-                            ? "No persistence unit of the application includes the outbox."
-                            : units.size() + " persistence units of the application include the outbox: "
-                                    + units.stream()
-                                            .map(unit -> unit.getAttribute("name"))
-                                            .toList() + ".")
-                    + " Write <mapping-file>" + MAPPING_FILE
-                    + "</mapping-file> into exactly one <persistence-unit> of META-INF/persistence.xml. "
-                    + ModuleExtension.EAR_SETUP);
+                all(loader).stream().filter(UnitDescriptors::includesOutbox).toList();
+        if (units.isEmpty()) {
+            throw new OutboxConfigurationException(UnitDescriptors.missing());
+        }
+        if (units.size() > 1) {
+            throw new OutboxConfigurationException(units.size()
+                    + " persistence units of the application include the outbox: "
+                    + units.stream().map(unit -> unit.getAttribute("name")).toList() + "." + UnitDescriptors.fix());
         }
         return checked(units.get(0));
     }
@@ -73,25 +65,6 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
         }
     }
 
-    private static boolean includesOutbox(Element unit) {
-        return texts(unit, "mapping-file").contains(MAPPING_FILE);
-    }
-
-    private static List<Element> all(ClassLoader loader) {
-        List<Element> units = new ArrayList<>();
-        try {
-            for (URL url : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
-                NodeList elements = parse(url).getElementsByTagNameNS("*", "persistence-unit");
-                for (int i = 0; i < elements.getLength(); i++) {
-                    units.add((Element) elements.item(i));
-                }
-            }
-        } catch (IOException | SAXException | ParserConfigurationException e) {
-            throw new OutboxConfigurationException("META-INF/persistence.xml cannot be read.", e);
-        }
-        return units;
-    }
-
     private static PersistenceUnit checked(Element unit) {
         String name = unit.getAttribute("name");
         if ("RESOURCE_LOCAL".equals(unit.getAttribute("transaction-type"))) {
@@ -110,25 +83,6 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                 sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
                 generation.generatesTables(),
                 properties(unit).containsKey("hibernate.tenant_identifier_resolver"));
-    }
-
-    private static Element parse(URL url) throws IOException, SAXException, ParserConfigurationException {
-        DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
-        factory.setNamespaceAware(true);
-        factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-        factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-        try (InputStream in = url.openStream()) {
-            return factory.newDocumentBuilder().parse(in).getDocumentElement();
-        }
-    }
-
-    private static List<String> texts(Element unit, String tag) {
-        List<String> texts = new ArrayList<>();
-        NodeList elements = unit.getElementsByTagNameNS("*", tag);
-        for (int i = 0; i < elements.getLength(); i++) {
-            texts.add(elements.item(i).getTextContent().strip());
-        }
-        return texts;
     }
 
     private static Map<String, String> properties(Element unit) {

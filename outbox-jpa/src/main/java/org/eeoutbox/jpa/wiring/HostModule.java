@@ -92,8 +92,8 @@ public final class HostModule {
             }
             if (found.entityManager() == null) {
                 throw new OutboxConfigurationException("The server has not injected the outbox's EntityManager; its log"
-                        + " says why. The module that contains the outbox must see the persistence unit. "
-                        + ModuleExtension.EAR_SETUP);
+                        + " says why. The module that contains the outbox must see the persistence unit."
+                        + ModuleExtension.earAdvice());
             }
             injected = found;
         }

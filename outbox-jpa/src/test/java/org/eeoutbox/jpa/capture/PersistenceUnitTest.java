@@ -41,6 +41,13 @@ class PersistenceUnitTest {
     }
 
     @Test
+    void anApplicationThatIsNoEarGetsNoAdviceAboutEars() {
+        assertThatThrownBy(() -> find(unit("a", "", "")))
+                .hasMessageContaining(MAPPING)
+                .hasMessageNotContainingAny("EAR", "EJB");
+    }
+
+    @Test
     void isRefusedWhenItIsResourceLocal() {
         refused(unit("a", "transaction-type='RESOURCE_LOCAL'", MAPPING), "RESOURCE_LOCAL");
     }
