@@ -219,6 +219,20 @@ abstract class EarContract extends EarFixture {
 
     @Test
     @Order(REFUSALS)
+    void anEjbJarThatWasBuiltWithoutTheMappingFileIsRefusedForThatAlone() throws Exception {
+        int from = server.process().logText().length();
+
+        assertRefused(
+                ".ear",
+                Enterprise.withoutGeneratedClasses(example.local(""))
+                        .module(Enterprise.CORE, Enterprise::removeMappingFile),
+                "No persistence unit of the application includes.*rebuild that jar");
+
+        assertThat(server.process().logText().substring(from)).doesNotContain("No EJB jar hosts", "nothing publishes");
+    }
+
+    @Test
+    @Order(REFUSALS)
     void aSecondCopyOfTheRelayIsRefused() throws Exception {
         assertRefused(
                 ".ear",

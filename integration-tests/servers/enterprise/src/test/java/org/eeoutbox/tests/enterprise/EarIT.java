@@ -59,6 +59,25 @@ class EarIT {
             return "Unable to resolve explicitly named mapping-file : META-INF/outbox-orm.xml";
         }
 
+        /** WildFly binds the queue in parallel with starting the relay. */
+        @Test
+        void aQueueThatTheApplicationDefinesIsNotReportedAsMissing() throws Exception {
+            int from = server.process().logText().length();
+            Archive ear = example.withJms("""
+                    outbox.channels=defined,misspelt
+                    mp.messaging.outgoing.defined.connector=outbox-jms
+                    mp.messaging.outgoing.defined.destination=java:app/jms/defined
+                    mp.messaging.outgoing.misspelt.connector=outbox-jms
+                    mp.messaging.outgoing.misspelt.destination=jms/odrers
+                    """);
+
+            deploy(NAME, ear.module(Enterprise.CORE, core -> core.withClass("", DefinedQueue.class)));
+
+            server.process().awaitLog(from, "OUTBOX-504 Channel 'misspelt' .*'jms/odrers'");
+            undeploy();
+            assertThat(server.process().logText().substring(from)).doesNotContain("OUTBOX-504 Channel 'defined'");
+        }
+
         /** WildFly prefers a WAR's own classes, so its annotations would be others than the outbox's. */
         @Test
         @Order(REFUSALS)
