@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The span in which some work runs, as the W3C's headers name it. Whatever instruments that work takes the current span as its
  * parent: a log handler adds its trace id, and a Java agent writes it over the {@code traceparent} of a message that is sent.
  *
- * <p>This class names no class of OpenTelemetry, and only runs the work until {@link Telemetry} has found the application traced.
+ * <p>Until the relay has found the application traced, and has {@linkplain #enable enabled} this class, it only runs the work.
  *
  * @param traceparent null for work that belongs to no trace
  * @param tracestate null if there is none
@@ -27,7 +27,7 @@ public record ParentSpan(
 
     private static final ParentSpan NONE = new ParentSpan(null, null);
 
-    private static volatile boolean enabled;
+    private static volatile @Nullable Function<ParentSpan, Runnable> scopes;
 
     /**
      * Work that may throw.
@@ -43,8 +43,13 @@ public record ParentSpan(
         void run() throws E;
     }
 
-    static void enable() {
-        enabled = true;
+    /**
+     * Connects this class to OpenTelemetry, which this module does not know.
+     *
+     * @param enter makes a span the current one, and returns what restores the thread's context; neither may throw
+     */
+    public static void enable(Function<ParentSpan, Runnable> enter) {
+        scopes = enter;
     }
 
     /**
@@ -74,7 +79,7 @@ public record ParentSpan(
      * @return the span that the headers name
      */
     public static ParentSpan read(Function<String, @Nullable String> header) {
-        return enabled ? new ParentSpan(header.apply(TRACEPARENT), header.apply(TRACESTATE)) : NONE;
+        return scopes != null ? new ParentSpan(header.apply(TRACEPARENT), header.apply(TRACESTATE)) : NONE;
     }
 
     /**
@@ -84,7 +89,7 @@ public record ParentSpan(
      * @return a span that is not sampled, in a trace of its own
      */
     public static ParentSpan unsampled() {
-        return enabled ? new ParentSpan("00-" + randomId() + randomId() + "-" + randomId() + "-00", null) : NONE;
+        return scopes != null ? new ParentSpan("00-" + randomId() + randomId() + "-" + randomId() + "-00", null) : NONE;
     }
 
     private static String randomId() {
@@ -99,11 +104,12 @@ public record ParentSpan(
      * @throws E if the work does
      */
     public <E extends Exception> void run(Work<E> work) throws E {
-        if (!enabled) {
+        Function<ParentSpan, Runnable> enter = scopes;
+        if (enter == null) {
             work.run();
             return;
         }
-        Runnable exit = OpenTelemetryScopes.enter(this);
+        Runnable exit = enter.apply(this);
         try {
             work.run();
         } finally {

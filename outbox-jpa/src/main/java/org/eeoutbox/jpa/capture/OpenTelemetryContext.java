@@ -1,16 +1,18 @@
 package org.eeoutbox.jpa.capture;
 
+import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
+import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.eeoutbox.internal.trace.Telemetry;
+import org.eeoutbox.internal.trace.TraceSource;
 
 /**
  * A span for the creation of each event, by OpenTelemetry's semantic conventions for messaging. Its context is what the
@@ -27,7 +29,15 @@ final class OpenTelemetryContext implements TraceContext {
     }
 
     static Optional<TraceContext> find(Instance<Object> beans) {
-        return Telemetry.find(beans).map(OpenTelemetryContext::new);
+        TraceSource source = TraceSource.of(OpenTelemetryContext.class);
+        if (source == TraceSource.NONE) {
+            return Optional.empty();
+        }
+        if (source == TraceSource.AGENT) {
+            return Optional.of(new OpenTelemetryContext(GlobalOpenTelemetry.get()));
+        }
+        Instance<OpenTelemetry> telemetry = beans.select(OpenTelemetry.class, Default.Literal.INSTANCE);
+        return telemetry.isResolvable() ? Optional.of(new OpenTelemetryContext(telemetry.get())) : Optional.empty();
     }
 
     @Override

@@ -1,14 +1,17 @@
-package org.eeoutbox.internal.trace;
+package org.eeoutbox.relay.tracing;
 
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.List;
+import org.eeoutbox.internal.trace.ParentSpan;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a {@link ParentSpan} into OpenTelemetry's context. Loaded only in a traced application. */
-public final class OpenTelemetryScopes {
+@NullMarked
+final class OpenTelemetryScopes {
 
     private static final TextMapGetter<ParentSpan> HEADERS = new TextMapGetter<>() {
         @Override
@@ -27,13 +30,8 @@ public final class OpenTelemetryScopes {
 
     private OpenTelemetryScopes() {}
 
-    /**
-     * Parses the headers, whatever propagators the application has configured.
-     *
-     * @param parent the headers
-     * @return the root context if they are missing or invalid
-     */
-    public static Context contextOf(ParentSpan parent) {
+    /** Parses the headers, whatever the configured propagators. Returns the root context if they are missing or invalid. */
+    static Context contextOf(ParentSpan parent) {
         return W3CTraceContextPropagator.getInstance().extract(Context.root(), parent, HEADERS);
     }
 
