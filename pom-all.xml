@@ -30,8 +30,8 @@
     <module>integration-tests/in-process/delivery</module>
     <module>integration-tests/in-process/event-classes</module>
     <module>integration-tests/in-process/kit</module>
-    <module>integration-tests/in-process/plans</module>
-    <module>integration-tests/in-process/reprocess</module>
+    <module>integration-tests/in-process/configuration</module>
+    <module>integration-tests/in-process/multi-node</module>
     <module>integration-tests/in-process/simulation</module>
     <module>integration-tests/manual</module>
     <module>integration-tests/mutate</module>
@@ -43,8 +43,8 @@
     <module>integration-tests/servers/quickstart-local</module>
     <module>integration-tests/servers/tenants</module>
     <module>integration-tests/servers/tomee</module>
-    <module>integration-tests/servers/untidy</module>
-    <module>integration-tests/servers/untidy-events</module>
+    <module>integration-tests/servers/existing-application</module>
+    <module>integration-tests/servers/existing-application-events</module>
     <module>integration-tests/servers/wildfly</module>
     <module>examples</module>
     <module>benchmarks/app</module>

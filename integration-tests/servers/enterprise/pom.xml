@@ -105,10 +105,10 @@
               <!-- An EAR is undeployed under the same load as the ordinary application. -->
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../ordinary/src/test/java</root>
+                <root>${project.basedir}/../server-defaults/src/test/java</root>
               </compileSourceRoots>
               <testExcludes>
-                <exclude>%regex[.*/ordinary/(?!ledger/).*]</exclude>
+                <exclude>%regex[.*/serverdefaults/(?!ledger/).*]</exclude>
               </testExcludes>
             </configuration>
           </execution>

@@ -106,14 +106,14 @@
               <!-- The tests extend those of the ordinary application. -->
               <compileSourceRoots>
                 <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../ordinary/src/test/java</root>
+                <root>${project.basedir}/../server-defaults/src/test/java</root>
               </compileSourceRoots>
               <testExcludes>
-                <exclude>**/ordinary/Servers.java</exclude>
-                <exclude>**/ordinary/ShopContract.java</exclude>
-                <exclude>**/ordinary/shop/**</exclude>
-                <exclude>**/ordinary/hooks/**</exclude>
-                <exclude>%regex[.*/ordinary/(?!Quarkus)[^/]*IT.java]</exclude>
+                <exclude>**/serverdefaults/Servers.java</exclude>
+                <exclude>**/serverdefaults/ShopContract.java</exclude>
+                <exclude>**/serverdefaults/shop/**</exclude>
+                <exclude>**/serverdefaults/hooks/**</exclude>
+                <exclude>%regex[.*/serverdefaults/(?!Quarkus)[^/]*IT.java]</exclude>
               </testExcludes>
             </configuration>
           </execution>

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of an aggregate's parked copies and the records of their skips, with the production roles, on every database. */
-abstract class ParkedQueueContract extends NodeReportContract {
+abstract class ParkedQueueContract extends ReportTableContract {
 
     private static final String SHOP = "/shop_%!\"";
 

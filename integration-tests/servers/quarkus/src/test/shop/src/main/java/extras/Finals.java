@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.tests.ordinary.shop.Mailbox;
+import org.eeoutbox.tests.serverdefaults.shop.Mailbox;
 
 /** Consumers that a server could not intercept. */
 public final class Finals {

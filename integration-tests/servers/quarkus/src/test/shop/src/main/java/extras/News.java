@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
-import org.eeoutbox.tests.ordinary.shop.Mailbox;
+import org.eeoutbox.tests.serverdefaults.shop.Mailbox;
 
 /** Uses Quarkus's own messaging, with a class for which Quarkus generates the serializers. */
 @ApplicationScoped

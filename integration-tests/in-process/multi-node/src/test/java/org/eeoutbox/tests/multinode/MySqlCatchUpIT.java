@@ -1,0 +1,15 @@
+package org.eeoutbox.tests.multinode;
+
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.MySql;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+
+@NullMarked
+@Tag("guards-only")
+class MySqlCatchUpIT extends CatchUpContract {
+    @Override
+    DatabaseServer startServer() {
+        return MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0");
+    }
+}

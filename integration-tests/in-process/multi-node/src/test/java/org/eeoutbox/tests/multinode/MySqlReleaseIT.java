@@ -1,0 +1,13 @@
+package org.eeoutbox.tests.multinode;
+
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.MySql;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+class MySqlReleaseIT extends ReleaseContract {
+    @Override
+    DatabaseServer startServer() {
+        return MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0");
+    }
+}

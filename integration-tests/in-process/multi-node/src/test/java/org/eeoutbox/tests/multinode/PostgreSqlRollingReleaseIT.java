@@ -1,0 +1,15 @@
+package org.eeoutbox.tests.multinode;
+
+import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.Postgres;
+import org.junit.jupiter.api.Tag;
+
+@Tag("smoke")
+@Tag("guard")
+class PostgreSqlRollingReleaseIT extends RollingReleaseContract {
+
+    @Override
+    DatabaseServer startServer() {
+        return Postgres.builder().fsync(false).start();
+    }
+}

@@ -1,5 +1,0 @@
-/** A shop in the style of an application that existed before it got the outbox. */
-@NullMarked
-package org.eeoutbox.tests.untidy;
-
-import org.jspecify.annotations.NullMarked;
