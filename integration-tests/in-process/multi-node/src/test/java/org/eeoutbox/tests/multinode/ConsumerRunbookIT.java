@@ -117,6 +117,7 @@ class ConsumerRunbookIT extends Releases {
         run("reprocess", id);
         assertThat(effects("billing")).hasSize(2);
         assertThat(effects("shipping")).hasSize(1);
+        assertThat(run("show", id)).contains(id, "order.placed");
         assertThat(run("inspect")).contains("billing: processed", "OPS-19");
     }
 
