@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.eeoutbox.OutboxStoreException;
@@ -25,20 +24,22 @@ class PausesTest {
     private final List<Integer> reports = new ArrayList<>();
     private final OwnConsumers own =
             new OwnConsumers(new NodeDescription(UUID.randomUUID(), "shop", List.of()), List.of(), List.of());
-    private final LongSupplier clock =
-            () -> Duration.ofDays(1).plusSeconds(this.second).toNanos();
     private final Pauses pauses = new Pauses(List.of(), waiting -> {}, (consumer, state) -> {});
     private final HeartbeatPoll poll = new HeartbeatPoll(
             new HeartbeatPoll.DefaultStore(this::directory, () -> !this.down),
             new OtherNodes(own.node(), this::directory),
             pauses,
             Duration.ZERO,
-            clock);
-    private final Heartbeat heartbeat = new Heartbeat(own, this::directory, () -> null, poll, clock);
+            this::nanoTime);
+    private final Heartbeat heartbeat = new Heartbeat(own, this::directory, () -> null, poll, this::nanoTime);
     private Optional<Set<String>> paused = Optional.of(Set.of());
     private boolean down;
     private boolean readOnly;
     private int second;
+
+    private long nanoTime() {
+        return Duration.ofDays(1).plusSeconds(second).toNanos();
+    }
 
     private NodeDirectory directory() {
         return (NodeDirectory) Proxy.newProxyInstance(
