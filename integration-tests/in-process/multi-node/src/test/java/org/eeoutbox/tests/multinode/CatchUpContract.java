@@ -505,8 +505,8 @@ abstract class CatchUpContract extends Releases {
     }
 
     private void awaitRequestsSettled() {
-        Deployed.eventually(() -> database.strings(
-                        "SELECT channel FROM outbox_waiting WHERE available_at <= CURRENT_TIMESTAMP OR error_kind IS NOT NULL")
+        Deployed.eventually(() -> database.strings("SELECT channel FROM outbox_waiting WHERE available_at <= " + now()
+                        + " OR error_kind IS NOT NULL")
                 .isEmpty());
     }
 

@@ -239,13 +239,13 @@ abstract class GoneMethodContract extends RollingReleases {
     }
 
     private void pauseCopies(boolean paused) throws SQLException {
-        database.execute("UPDATE outbox_channel SET paused_since = " + (paused ? "CURRENT_TIMESTAMP" : "NULL")
-                + " WHERE channel = '" + COPIES + "'");
+        database.execute("UPDATE outbox_channel SET paused_since = " + (paused ? now() : "NULL") + " WHERE channel = '"
+                + COPIES + "'");
     }
 
     private void pauseConsumer(boolean paused, Release... nodes) throws SQLException {
         database.execute("UPDATE outbox_subscription SET paused_by = 'olga', pause_reason = 'test', paused_since = "
-                + (paused ? "CURRENT_TIMESTAMP" : "NULL"));
+                + (paused ? now() : "NULL"));
         for (Release each : nodes) {
             each.node().startHeartbeats();
             Deployed.eventually(() -> each.node().isPaused("ledger") == paused);
@@ -271,7 +271,7 @@ abstract class GoneMethodContract extends RollingReleases {
     }
 
     private void makeDue() throws SQLException {
-        database.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP WHERE available_at IS NOT NULL");
+        database.execute("UPDATE outbox_waiting SET available_at = " + now() + " WHERE available_at IS NOT NULL");
     }
 
     private void confirmDiscard() throws Exception {

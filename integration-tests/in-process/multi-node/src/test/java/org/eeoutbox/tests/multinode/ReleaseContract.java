@@ -290,7 +290,7 @@ abstract class ReleaseContract extends Releases {
         Deployed.eventually(
                 () -> database.strings("SELECT channel FROM outbox_waiting").size() == 1);
 
-        database.execute("UPDATE outbox_waiting SET available_at = CURRENT_TIMESTAMP");
+        database.execute("UPDATE outbox_waiting SET available_at = " + now());
         next.check();
 
         assertThat(effects("mailer")).containsExactlyInAnyOrder("mailer 0", "mailer 1");

@@ -242,6 +242,11 @@ abstract class Releases {
         release.application().close();
     }
 
+    /** The current time in SQL. MySQL's CURRENT_TIMESTAMP is in the session's zone, whereas the tables hold UTC. */
+    String now() {
+        return database.schema.text("CURRENT_TIMESTAMP");
+    }
+
     DiagnosedOverview overview() {
         return DiagnosedOverview.read(inspection, Map.of());
     }

@@ -189,8 +189,7 @@ abstract class RollingReleaseContract extends RollingReleases {
         deliverOn(server, server);
         Deployed.eventually(() -> unpublished().equals(Collections.nCopies(ORDERS.size(), "orders@mailer")));
         server.node().report();
-        database.execute(
-                database.schema.text("UPDATE outbox_event SET occurred_at = CURRENT_TIMESTAMP - INTERVAL '11' SECOND"));
+        database.execute("UPDATE outbox_event SET occurred_at = " + now() + " - INTERVAL '11' SECOND");
         assertThat(row("orders@mailer").status().reason()).contains("wait for a node that has this consumer");
         database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '2' HOUR");
 
