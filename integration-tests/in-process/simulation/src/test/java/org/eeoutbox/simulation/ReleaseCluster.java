@@ -144,6 +144,9 @@ final class ReleaseCluster implements AutoCloseable {
         age("waiting", "occurred_at", "TRUE");
         age("waiting", "available_at", "TRUE");
         settle();
+        // A copy that was tried while a catch-up was still running waits for two seconds of the database's clock.
+        age("waiting", "available_at", "error_kind = 'retry-after'");
+        settle();
         skip(Duration.ofMinutes(2));
     }
 
