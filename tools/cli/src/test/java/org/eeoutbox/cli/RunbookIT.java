@@ -157,6 +157,7 @@ class RunbookIT {
         assertThat(database.sql("SELECT channel FROM outbox_waiting")).isEmpty();
         run("reprocess");
         assertThat(database.sql("SELECT channel FROM outbox_waiting")).containsExactly("orders@billing");
+        assertThat(run("show")).contains(processed.toString());
         assertThat(run("inspect")).contains("billing, reprocessing", "OPS-19");
     }
 
