@@ -31,11 +31,17 @@ final class Database {
     private static final String MYSQL_PROCEDURE =
             "CREATE PROCEDURE serialization_failure(event integer) SIGNAL SQLSTATE '40001'";
 
-    /** MySQL's rows do not show which transaction has written them, so this records the Performance Schema's id for it. */
+    /**
+     * MySQL's rows do not show which transaction has written them, so this records the Performance Schema's id for it.
+     * Connections share a cached trigger, and with the function in the WHERE clause only one of them finds its row.
+     */
     private static final String MYSQL_TRIGGER = """
             CREATE TRIGGER inbox_transaction AFTER INSERT ON outbox_inbox FOR EACH ROW
-            INSERT INTO inbox_transaction SELECT NEW.consumer, CONCAT(thread_id, ' ', event_id)
-            FROM performance_schema.events_transactions_current WHERE thread_id = PS_CURRENT_THREAD_ID()
+            BEGIN
+              DECLARE own_thread bigint unsigned DEFAULT PS_CURRENT_THREAD_ID();
+              INSERT INTO inbox_transaction SELECT NEW.consumer, CONCAT(thread_id, ' ', event_id)
+              FROM performance_schema.events_transactions_current WHERE thread_id = own_thread;
+            END
             """;
 
     final DatabaseServer server;
