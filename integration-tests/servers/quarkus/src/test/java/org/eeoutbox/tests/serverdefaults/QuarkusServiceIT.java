@@ -40,7 +40,6 @@ class QuarkusServiceIT {
     void start() throws IOException, SQLException {
         service = new QuarkusService(quarkus());
         application = service.start(
-                "quarkus.log.console.format=%d{HH:mm:ss,SSS} %-5p [%c] trace=%X{traceId} %s%e%n",
                 MAPPED + "aggregate=parcel",
                 MAPPED + "type=weighed",
                 MAPPED + "aggregate-id=id",
@@ -159,12 +158,16 @@ class QuarkusServiceIT {
     }
 
     @Test
-    void aFailureIsLoggedInItsRequestsTrace() {
-        String trace = application.post("parcels", "id=refused&number=-1").body();
+    void aFailureIsLoggedInItsRequestsTrace() throws IOException, SQLException {
+        // The event is quarantined, and other tests expect the shared service's quarantine to be empty.
+        try (QuarkusService other = new QuarkusService(quarkus());
+                QuarkusProcess process = other.start("quarkus.log.console.format=trace=%X{traceId} %s%e%n")) {
+            String trace = process.post("parcels", "id=refused&number=-1").body();
 
-        eventually()
-                .untilAsserted(() -> assertThat(application.logText())
-                        .contains("trace=" + trace + " OUTBOX-323", "trace=" + trace + " OUTBOX-217"));
+            eventually()
+                    .untilAsserted(() -> assertThat(process.logText())
+                            .contains("trace=" + trace + " OUTBOX-323", "trace=" + trace + " OUTBOX-217"));
+        }
     }
 
     @Test
