@@ -31,7 +31,7 @@ public class Relaying {
                 .build());
     }
 
-    @Incoming("chain")
+    @Incoming("hanging")
     public void hang(@ConsumedEvent(type = "hang") String event) throws InterruptedException {
         released.acquire();
     }

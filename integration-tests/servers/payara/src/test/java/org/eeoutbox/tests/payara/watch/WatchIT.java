@@ -66,8 +66,10 @@ class WatchIT {
                 .classes(WatchedResource.class, Stubborn.class, Hearing.class, Consumed.class, Relaying.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
-                .config("outbox.channels", "watched,quiet,chain")
-                .config("outbox.consumer.chain.slow-after", "100ms")
+                .config("outbox.channels", "watched,quiet,chain,hanging")
+                // A slow call's event is parked, and the copy would count as a second call.
+                .config("outbox.consumer.chain.slow-after", "1h")
+                .config("outbox.consumer.hanging.slow-after", "100ms")
                 .config("outbox.health.channels", "readiness")
                 .config("outbox.payload.max-bytes", "4000000")
                 .config("outbox.attempts.min-delay", "PT1H")
@@ -286,9 +288,9 @@ class WatchIT {
 
     @Test
     void aHangingCallIsNamedInHealthAndMetrics() throws Exception {
-        Map<String, String> hanging = Map.of("channel", "chain", "consumer", "Relaying");
+        Map<String, String> hanging = Map.of("channel", "hanging", "consumer", "Relaying");
 
-        post("chain/hang/commit/hanging");
+        post("hanging/hang/commit/hanging");
         await().atMost(Duration.ofSeconds(30)).until(() -> scrape().value("outbox_consumer_slow_calls", hanging) == 1);
         String health = http.send(
                         HttpRequest.newBuilder(root().resolve("health")).build(), BodyHandlers.ofString())
