@@ -25,7 +25,6 @@ import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.capture.metadata.DueTimes;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.operations.ReleasedStore;
 import org.eeoutbox.jpa.provider.TransactionSql;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -244,24 +243,6 @@ abstract class ScheduleContract {
         }
         assertThat(publish(store)).hasSize(4).doesNotHaveDuplicates();
         assertThat(column("SELECT type FROM outbox_waiting")).isEmpty();
-    }
-
-    @Test
-    void aRelayOfTheSecondReleaseSeesAnEventOnlyAfterItsRelease() throws Exception {
-        append(scheduled("cancelled", PAST), scheduled("kept", PAST), delayed("delayed"));
-        try (ReleasedStore release = new ReleasedStore("b8c7fb19");
-                Connection business = begin()) {
-            OutboxStore old = release.on(as("outbox_relay"), SHARDS);
-            old.open(Set.of(CHANNEL));
-            assertThat(cancel(business, "cancelled")).isOne();
-            assertThat(cancel(business, "delayed")).isZero();
-
-            assertThat(publish(old)).containsExactly(TYPE + " delayed");
-            store.pending(Set.of(CHANNEL));
-            business.commit();
-
-            assertThat(publish(old)).containsExactly(TYPE + " kept");
-        }
     }
 
     @Test

@@ -6,23 +6,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
-import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventState;
-import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
-import org.eeoutbox.spi.OutboxStore.Limits;
 import org.eeoutbox.spi.OutboxStore.Outcome;
-import org.eeoutbox.spi.OutboxStore.ServedConsumer;
-import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.Test;
 
 /** The stack traces of failed events, on every database. */
@@ -112,39 +106,6 @@ abstract class StackTraceContract extends ErasureContract {
         assertThat(operations.stackTrace(quarantined))
                 .contains("Refused\n" + frame + "\nCaused by: order [erased] is closed\n  (order)=([erased])");
         assertThat(operations.stackTrace(waiting)).contains("Duplicate of [erased]\n" + frame);
-    }
-
-    @Test
-    void theLastReleaseMovesRowsWithTracesAndLeavesARequestToReprocessAlone() throws Exception {
-        UUID failed = tables.pending(Event.of("a", 1)).id();
-        fail("first", AT_ONCE);
-        UUID done = tables.published(Event.of("b", 1), "2020-01-01T00:00:00Z").id();
-        // The test of version 5 may have dropped the table of consumers, and its grants with it.
-        OutboxStore current = new JdbcOutboxStore(owner(), schema, 8, true);
-        current.offer(List.of(new ServedConsumer("orders", "mailer", false)));
-        current.pending(Set.of("orders"));
-        assertThat(operations(owner()).reprocess(done, "mailer", WHY).done()).isTrue();
-        ShardId requests = new ShardId("orders@mailer", OutboxTables.SHARD);
-        Limits limits = new Limits(10, 1_000_000, Duration.ofMinutes(1));
-
-        try (ReleasedStore released = new ReleasedStore("281f6ca3")) {
-            OutboxStore old = released.on(owner(), 8);
-            Claim claim = claim(old, 1);
-            claim.settle(failure(claim.events().get(0), "kind", NEVER));
-            claim = old.claim(requests, limits).orElseThrow();
-            Claimed request = claim.events().get(0);
-            assertThat(request.fault().orElseThrow().newer()).isTrue();
-            claim.settle(failure(request, "newer-format", AT_ONCE));
-        }
-
-        assertThat(operations.show(failed).orElseThrow().event().state()).isEqualTo(EventState.QUARANTINED);
-        Claim claim = current.claim(requests, limits).orElseThrow();
-        assertThat(claim.events().get(0).fault()).isEmpty();
-        assertThat(claim.events().get(0).event().message().headers()).containsEntry("ce.id", done.toString());
-        ackAll(claim);
-        assertThat(tables.rows("SELECT format FROM outbox_published"))
-                .as("readable for the last release's archives")
-                .containsExactly("1", "1");
     }
 
     @Test

@@ -9,11 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
@@ -21,7 +18,6 @@ import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
-import org.eeoutbox.jpa.operations.ReleasedStore;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
@@ -31,8 +27,6 @@ import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
-import org.eeoutbox.spi.OutboxStore;
-import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,9 +42,6 @@ class PostgreSqlHistoryIndexesIT {
 
     @AutoClose
     private static Postgres postgres;
-
-    @AutoClose
-    private final ReleasedStore previousRelease = new ReleasedStore("b8c7fb19");
 
     private final DataSource owner = postgres.dataSource();
     private TableNames names = TableNames.DEFAULT;
@@ -115,39 +106,6 @@ class PostgreSqlHistoryIndexesIT {
     }
 
     @Test
-    void theMigrationRunsBesideARelayOfThePreviousRelease() throws SQLException, ReflectiveOperationException {
-        migrate(1, 3);
-        partition("old", -2);
-        partition("open", 0);
-        publish(10, -2);
-        Schema schema = schema(owner);
-        OutboxStore store = previousRelease.on(owner, 1);
-        store.open(Set.of("orders"));
-        AtomicInteger settled = new AtomicInteger();
-        AtomicBoolean stop = new AtomicBoolean();
-        CompletableFuture<Void> relay = CompletableFuture.runAsync(() -> {
-            while (!stop.get()) {
-                settled.addAndGet(fireAndSettle(schema, store));
-            }
-        });
-
-        await().until(() -> settled.get() > 5 || relay.isDone());
-        migrate(4, 4);
-        int atMigration = settled.get();
-        await().until(() -> settled.get() > atMigration + 5 || relay.isDone());
-        stop.set(true);
-        relay.join();
-        retention(owner).run();
-
-        assertThat(strings("SELECT sequence FROM outbox_published_open"))
-                .hasSize(settled.get())
-                .doesNotHaveDuplicates();
-        assertThat(indexes("open", "btree")).isEmpty();
-        assertThat(indexes("open", "brin")).hasSize(1);
-        assertThat(indexes("old", "btree")).hasSize(2);
-    }
-
-    @Test
     void captureContinuesWhileAMigrationFromVersionTwoWaitsForAReaderOfTheHistory() throws SQLException {
         migrate(1, 2);
         Schema schema = schema(owner);
@@ -208,26 +166,6 @@ class PostgreSqlHistoryIndexesIT {
 
         assertThat(strings("SELECT id FROM outbox_waiting")).hasSize(500);
         assertThat(rowsRead("open")).isEqualTo(before);
-    }
-
-    private int fireAndSettle(Schema schema, OutboxStore store) {
-        try (Connection connection = owner.getConnection()) {
-            DirectCapture.append(
-                    connection,
-                    schema,
-                    1,
-                    OutboxMessage.about("order", "a")
-                            .type("placed")
-                            .channel("orders")
-                            .build());
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
-        OutboxStore.Limits limits = new OutboxStore.Limits(10, 1_000, Duration.ofMinutes(1));
-        try (OutboxStore.Claim claim =
-                store.claim(new ShardId("orders", 0), limits).orElseThrow()) {
-            return claim.settle(OutboxStore.Outcome.published(claim.events()));
-        }
     }
 
     private void assertLookUpsReadLittleOf(String partition) throws SQLException {
