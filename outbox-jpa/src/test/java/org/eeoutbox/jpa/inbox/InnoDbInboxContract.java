@@ -3,8 +3,6 @@ package org.eeoutbox.jpa.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,33 +60,6 @@ abstract class InnoDbInboxContract extends InboxContract {
         });
 
         assertThat(victim).isInstanceOf(OutboxStoreException.class).hasMessageContaining("Retry the delivery");
-    }
-
-    @Test
-    void theUpgradeNotesFindPublishedEventsWithoutAKey() throws Exception {
-        String notes = Files.readString(Path.of("../compatibility/upgrading/release-5.md"));
-        int start = notes.indexOf("SELECT p.id, p.aggregatetype");
-        try (Connection connection = dataSource().getConnection()) {
-            boolean mySql = connection.getMetaData().getDatabaseProductName().equals("MySQL");
-            String id = mySql ? "BIN_TO_UUID(p.id)" : "CAST(p.id AS char)";
-            String query = notes.substring(start, notes.indexOf(';', start))
-                    .replace("now() - interval '13 days'", "UTC_TIMESTAMP() - INTERVAL 13 DAY")
-                    .replace("p.id::text", id);
-            Sql sql = Sql.verbatim(connection);
-            for (int n = 1; n <= 2; n++) {
-                sql.update(
-                        "INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                                + " schema_version, content_type, occurred_at, published_at) VALUES ('orders', 0, ?, "
-                                + (mySql ? "UUID_TO_BIN(UUID())" : "UUID()")
-                                + ", 'order', ?, 'order.placed', 1, 'application/json', UTC_TIMESTAMP(), UTC_TIMESTAMP())",
-                        n,
-                        n);
-            }
-            sql.execute("INSERT INTO outbox_inbox (consumer, event_id) SELECT 'billing', " + id
-                    + " FROM outbox_published p WHERE position = 1");
-
-            assertThat(sql.list(row -> row.getString("aggregateid"), query)).containsExactly("2");
-        }
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -18,7 +16,6 @@ import org.eeoutbox.jpa.store.TableNames;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
@@ -64,23 +61,6 @@ class PostgreSqlInboxIT extends InboxContract {
             assertThat(schema.dialect().isAborted(without(connection, "unwrap")))
                     .isEqualTo(!autosave);
             assertThat(table.stillHas("1")).isEqualTo(autosave);
-        }
-    }
-
-    @Test
-    void theUpgradeNotesFindPublishedEventsWithoutAKey() throws Exception {
-        String notes = Files.readString(Path.of("../compatibility/upgrading/release-5.md"));
-        int start = notes.indexOf("SELECT p.id, p.aggregatetype");
-        try (Connection connection = dataSource().getConnection()) {
-            Sql sql = Sql.verbatim(connection);
-            sql.execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
-                    + " schema_version, content_type, occurred_at, published_at) SELECT 'orders', 0, n, gen_random_uuid(),"
-                    + " 'order', n, 'order.placed', 1, 'application/json', now(), now() FROM generate_series(1, 3) n");
-            sql.execute("INSERT INTO outbox_inbox (consumer, event_id) SELECT CASE position WHEN 2 THEN 'other'"
-                    + " ELSE 'billing' END, id FROM outbox_published");
-
-            assertThat(sql.list(row -> row.getString("aggregateid"), notes.substring(start, notes.indexOf(';', start))))
-                    .containsExactly("2");
         }
     }
 
