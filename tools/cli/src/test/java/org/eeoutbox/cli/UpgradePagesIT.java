@@ -9,35 +9,38 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.lab.Markdown;
+import org.eeoutbox.lab.Markdown.Sample;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades the tables and roles of releases 4 to 12. Their owner is no superuser, and no member of the relay's role, to which a
- * superuser has handed the history over.
+ * Runs the commands and the SQL of docs/upgrading.md on older tables and roles. Their owner is no superuser, and no member of the
+ * relay's role, to which a superuser has handed the history over.
  */
 class UpgradePagesIT {
 
     private static final String DBA = "dba";
-    private static final Path PAGES = Path.of("../../compatibility/upgrading");
-    private static final Path DEFECTS = Path.of("../../compatibility/defects.md");
-    private static final int NEWEST = 13;
+    private static final Markdown PAGE = Markdown.page("docs/upgrading.md");
+    private static final String STEPS = "Steps";
+    private static final String SCHEMA = "Schema";
+    private static final String ROLLBACK = "Rollback";
+    private static final String BEFORE_VERSION_4 = "Before version 4 on PostgreSQL";
+    private static final String FORMER_NAME = "Copies under a former name";
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
 
     private static ShopDatabase database;
 
-    private final Queue<String> blocks = new ArrayDeque<>();
     private final ShopNode shop = new ShopNode(database.source(APPLICATION));
 
     @BeforeAll
@@ -54,218 +57,186 @@ class UpgradePagesIT {
 
     @BeforeEach
     void installRelease4() throws IOException, SQLException {
-        install("release-4", "v1", "v2", "v3", "v4", "v5", "roles");
+        install("release-4", 5);
     }
 
-    private static void install(String release, String... scripts) throws IOException, SQLException {
+    /** A version's script never changes once it is released, but roles.sql does. */
+    private static void install(String release, int version) throws IOException, SQLException {
+        createTables(version);
+        database.sql(DBA, Files.readString(RECORDED.resolve(release).resolve("postgresql-roles.sql")));
+        handTheHistoryOver();
+    }
+
+    private static void createTables(int version) throws IOException, SQLException {
         database.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public AUTHORIZATION dba;"
-                + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator FROM dba");
-        // A version's script never changes once it is released, but roles.sql does.
-        Path roles = RECORDED.resolve(release).resolve("postgresql-roles.sql");
-        for (String script : scripts) {
-            database.sql(DBA, Files.readString(script.equals("roles") ? roles : DDL.resolve(script + ".sql")));
+                + " GRANT USAGE ON SCHEMA public TO PUBLIC; REVOKE outbox_relay, outbox_operator, shop FROM dba");
+        for (int script = 1; script <= version; script++) {
+            database.sql(DBA, Files.readString(DDL.resolve("v" + script + ".sql")));
         }
+    }
+
+    private static void handTheHistoryOver() throws SQLException {
         database.sql(
                 "GRANT CREATE ON SCHEMA public TO outbox_relay; ALTER TABLE outbox_published OWNER TO outbox_relay");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {12, NEWEST})
-    void everyBlockOfTheNewestPagesRuns(int release) throws IOException, SQLException {
-        assertThat(PAGES.resolve("release-" + (NEWEST + 1) + ".md")).doesNotExist();
-        install("release-" + (release - 1), "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "v10", "roles");
-        open("release-" + release + ".md");
-        UUID pending = shop.fire("1", "{}");
-        shop.drain();
-
-        assertThat(run(OPERATOR)).doesNotContain("some features need");
-        assertThat(shop.published()).containsExactly(pending);
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
-    }
-
+    /** Each test compares its section's commands with those that it runs. */
     @Test
-    void everyBlockOfThePageOfRelease11Runs() throws IOException, SQLException {
-        install("release-10", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "v9", "roles");
-        open("release-11.md");
-        UUID before = shop.fire("1", "{}");
-        shop.drain();
-        Answer oldTables = database.outboxctl(OPERATOR, "doctor");
-        assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
-
-        run(DBA);
-        UUID after = shop.fire("1", "{}");
-        shop.drain();
-        Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
-        assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
-        database.sql(DBA, roles());
-
-        assertThat(run(OPERATOR)).doesNotContain("some features need");
-        assertThat(shop.published()).containsExactly(before, after);
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+    void everySectionWithCodeHasATest() {
+        assertThat(PAGE.blocks().stream().map(Sample::heading).distinct())
+                .containsExactly(STEPS, SCHEMA, ROLLBACK, BEFORE_VERSION_4, FORMER_NAME);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {9, 10})
-    void everyBlockOfThePagesOfReleases9And10Runs(int release) throws IOException, SQLException {
-        // Release 9 has the same scripts as release 8.
-        install("release-8", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "v8", "roles");
-        open("release-" + release + ".md");
-        UUID pending = shop.fire("1", "{}");
+    @CsvSource({
+        "release-4, 5",
+        "release-5, 6",
+        "release-6, 7",
+        "release-8, 8",
+        "release-10, 9",
+        "release-11, 10",
+        "release-12, 10"
+    })
+    void theStepsUpgradeTheTablesAndTheRoles(String release, int version) throws IOException, SQLException {
+        install(release, version);
+        UUID pending = storeAnEvent();
+        List<String> commands = commands(SCHEMA, 4);
+        assertThat(outboxctl(DBA, commands.get(0)).exitCode()).isEqualTo(version < 10 ? 1 : 0);
 
-        if (release == 10) {
-            shop.drain();
-            assertThat(database.outboxctl(OPERATOR, "doctor").exitCode())
-                    .as("on the old tables")
-                    .isZero();
-            run(DBA);
-            Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
-            assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
-            assertThat(oldRoles.out()).contains("outbox_report");
-            database.sql(DBA, roles());
-        }
-        shop.drain();
-        assertThat(run(OPERATOR)).doesNotContain("outbox_report");
+        run(DBA, commands.get(1));
+        database.sql(DBA, run(DBA, commands.get(3)));
 
-        assertThat(shop.published()).containsExactly(pending);
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+        assertTheUpgradeIsComplete(pending);
     }
 
     @Test
-    void everyBlockOfThePageOfRelease8Runs() throws IOException, SQLException {
-        // Release 7 has the same scripts as release 6.
-        install("release-6", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
-        open("release-8.md");
-        Answer oldTables = database.outboxctl(OPERATOR, "doctor");
-        assertThat(oldTables.exitCode()).as(oldTables.toString()).isZero();
-        UUID pending = shop.fire("1", "{}");
+    void printedSqlReplacesTheMigration() throws IOException, SQLException {
+        install("release-10", 9);
+        UUID pending = storeAnEvent();
+        List<String> commands = commands(SCHEMA, 4);
 
-        run(DBA);
-        shop.drain();
-        Answer oldRoles = database.outboxctl(OPERATOR, "doctor");
-        assertThat(oldRoles.exitCode()).as(oldRoles.toString()).isZero();
-        assertThat(oldRoles.out()).contains("outbox_call");
-        database.sql(DBA, roles());
-        database.sql(APPLICATION, "DELETE FROM outbox_node; DELETE FROM outbox_call");
-        assertThat(run(OPERATOR)).doesNotContain("outbox_call", "some features need");
+        database.sql(DBA, run(DBA, commands.get(2)));
+        database.sql(DBA, run(DBA, commands.get(3)));
 
-        assertThat(shop.published()).containsExactly(pending);
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
+        assertTheUpgradeIsComplete(pending);
     }
 
     @Test
-    void everyBlockOfThePageOfRelease7Runs() throws IOException, SQLException {
-        install("release-6", "v1", "v2", "v3", "v4", "v5", "v6", "v7", "roles");
-        open("release-7.md");
-        UUID pending = shop.fire("1", "{}");
-
-        UUID whole = shop.fire("2", "{\"total\":5}");
-
-        shop.drain();
-        run(OPERATOR);
-
-        assertThat(shop.published()).containsExactlyInAnyOrder(pending, whole);
-        assertThat(database.sql(OPERATOR, blocks.remove()))
-                .singleElement()
-                .asString()
-                .startsWith(pending.toString());
-        UUID discarded = shop.schedule("3");
-        database.outboxctl(OPERATOR, "discard", whole.toString(), "--reason", "refused", "--yes");
-        database.asOwner("discard", discarded.toString(), "--reason", "done", "--yes");
-        assertThat(database.sql(OPERATOR, blocks.remove()))
-                .singleElement()
-                .asString()
-                .startsWith(discarded + " discard orders");
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
-    }
-
-    @Test
-    void everyBlockOfThePageOfRelease6Runs() throws IOException, SQLException {
-        install("release-5", "v1", "v2", "v3", "v4", "v5", "v6", "roles");
-        open("release-6.md");
-        UUID pending = shop.fire("1", "{}");
-
-        run(DBA);
-        shop.drain();
-        run(OPERATOR);
-
-        assertThat(shop.published()).containsExactly(pending);
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
-
-        open(DEFECTS);
-        blocks.removeIf(block -> !block.startsWith("SELECT"));
-        assertThat(database.sql(OPERATOR, blocks.remove()))
-                .isEqualTo(database.sql("SELECT channel, published_at FROM outbox_published"));
-    }
-
-    @Test
-    void everyBlockOfThePageOfRelease5Runs() throws IOException, SQLException {
-        open("release-5.md");
-
-        upgrade();
-        prepareTheRollback();
-        checkForDamage();
-
-        assertThat(blocks).as("blocks that the test did not run").isEmpty();
-    }
-
-    private void upgrade() throws SQLException {
-        UUID before = shop.fire("1", "{}");
-
-        assertThat(run(DBA)).isEqualToIgnoringNewLines(blocks.remove());
+    void theApplicationMayUseNewTablesOnlyOnceTheRolesHaveRunAgain() throws SQLException {
+        run(DBA, commands(SCHEMA, 4).get(1));
         assertThatThrownBy(this::offerAConsumer).hasMessageContaining("permission denied");
-        database.sql(DBA, run(DBA));
-        offerAConsumer();
-        UUID after = shop.fire("1", "{}");
-        shop.drain();
-        run(OPERATOR);
 
-        assertThat(shop.published()).containsExactly(before, after);
+        database.sql(DBA, roles());
+
+        offerAConsumer();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void anOwnerOutsideTheRelaysRoleGetsThePagesGrant(int version) throws IOException, SQLException {
+        createTables(version);
+        handTheHistoryOver();
+        UUID pending = storeAnEvent();
+        String grant = commands(BEFORE_VERSION_4, 4).get(0);
+        String migrate = commands(SCHEMA, 4).get(1);
+
+        Answer refused = outboxctl(DBA, migrate);
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.toString()).contains(grant.replace(";", ""));
+        assertThat(database.sql("SELECT max(version) FROM outbox_schema")).containsExactly("" + version);
+
+        database.sql(grant);
+        run(DBA, migrate);
+        database.sql(DBA, roles());
+
+        assertTheUpgradeIsComplete(pending);
+    }
+
+    @Test
+    void printedSqlFromVersion2NeedsTheRoleOfThePartitionsOwner() throws IOException, SQLException {
+        createTables(2);
+        handTheHistoryOver();
+        database.sql(
+                APPLICATION,
+                "CREATE TABLE outbox_published_p2020010100 PARTITION OF outbox_published"
+                        + " FOR VALUES FROM ('2020-01-01 00:00+00') TO ('2020-01-01 01:00+00')");
+        UUID pending = storeAnEvent();
+        List<String> commands = commands(BEFORE_VERSION_4, 4);
+        database.sql(commands.get(0));
+        database.sql(DBA, run(DBA, commands.get(2)));
+        String fromVersion3 = run(DBA, commands.get(3));
+        assertThatThrownBy(() -> database.sql(DBA, fromVersion3)).hasMessageContaining("must be owner");
+
+        database.sql(commands.get(1));
+        database.sql(DBA, fromVersion3);
+        database.sql(DBA, roles());
+
+        run(DBA, commands(SCHEMA, 4).get(0));
+        shop.drain();
+        assertThat(shop.published()).containsExactly(pending);
+    }
+
+    @Test
+    void theCommandAfterARestoreMovesTheSequencesAhead() throws SQLException {
+        migrate();
+        shop.fire("1", "{}");
+
+        run(OPERATOR, commands(ROLLBACK, 1).get(0));
+
+        UUID next = shop.fire("1", "{}");
+        assertThat(database.sql("SELECT id FROM outbox_event WHERE sequence > 1000000"))
+                .containsExactly(next.toString());
+    }
+
+    @Test
+    void theCommandsListTheCopiesUnderAFormerName() throws SQLException {
+        migrate();
+        shop.maxBytes = 0;
+        UUID quarantined = shop.fire("1", "{}");
+        shop.drain();
+        UUID waiting = shop.schedule("2");
+        UUID pending = shop.fire("3", "{}");
+        for (String table : List.of("outbox_quarantine", "outbox_waiting", "outbox_event")) {
+            database.sql("UPDATE " + table + " SET channel = 'orders@Billing'");
+        }
+        UUID ofThePresentName = shop.fire("4", "{}");
+        database.sql("UPDATE outbox_event SET channel = 'orders@billing' WHERE channel = 'orders'");
+        List<String> commands = commands(FORMER_NAME, 3);
+
+        assertThat(run(OPERATOR, commands.get(0))).contains(quarantined.toString());
+        assertThat(run(OPERATOR, commands.get(1))).contains(waiting.toString());
+        assertThat(run(OPERATOR, commands.get(2)))
+                .contains(pending.toString())
+                .doesNotContain(ofThePresentName.toString());
+    }
+
+    private static void migrate() throws SQLException {
+        run(DBA, "outboxctl schema migrate");
+        database.sql(DBA, roles());
+    }
+
+    /** Inserts the row itself, since the capture refuses older tables. */
+    private static UUID storeAnEvent() throws SQLException {
+        UUID id = UUID.randomUUID();
+        database.sql("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                + " content_type, payload, occurred_at) VALUES ('orders', 0, '" + id + "', 'order', '1',"
+                + " 'order.placed', 1, 'application/json', '{}', now())");
+        return id;
+    }
+
+    private void assertTheUpgradeIsComplete(UUID pending) throws SQLException {
+        run(DBA, commands(SCHEMA, 4).get(0));
+        UUID later = shop.fire("2", "{}");
+        shop.drain();
+
+        assertThat(shop.published()).containsExactlyInAnyOrder(pending, later);
+        run(OPERATOR, commands(STEPS, 1).get(0));
     }
 
     private void offerAConsumer() throws SQLException {
         database.sql(
                 APPLICATION,
                 "INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at) VALUES ('orders', 'billing', TRUE, now())");
-    }
-
-    private void prepareTheRollback() throws SQLException {
-        shop.schedule("initech/1");
-        shop.schedule("globex/1");
-        String tenants = blocks.remove();
-        assertThat(database.sql(OPERATOR, tenants)).containsExactlyInAnyOrder("initech", "globex");
-
-        run(OPERATOR);
-
-        assertThat(database.sql(OPERATOR, tenants)).containsExactly("globex");
-    }
-
-    private void checkForDamage() throws SQLException {
-        UUID processed = shop.published().get(0);
-        UUID lost = shop.published().get(1);
-        database.sql("INSERT INTO outbox_inbox (consumer, event_id) VALUES ('billing', '" + processed
-                + "'), ('shipping', '" + lost + "')");
-
-        assertThat(database.sql(OPERATOR, blocks.remove()))
-                .singleElement()
-                .asString()
-                .startsWith(lost + " order 1 ");
-        assertThat(database.sql(OPERATOR, blocks.remove()))
-                .singleElement()
-                .asString()
-                .startsWith(processed.toString());
-    }
-
-    @Test
-    void theRollbackFromRelease3TurnsScheduledEventsIntoDelayedOnes() throws IOException, SQLException {
-        open("release-3.md");
-        blocks.removeIf(block -> !block.startsWith("UPDATE"));
-        UUID scheduled = shop.schedule("1");
-
-        database.sql(OPERATOR, blocks.remove());
-
-        assertThat(database.sql("SELECT shard, reason FROM outbox_waiting")).containsExactly("0 delayed");
-        database.sql("UPDATE outbox_waiting SET available_at = now()");
-        shop.relayUntil(() -> shop.published().contains(scheduled));
     }
 
     @Test
@@ -317,20 +288,24 @@ class UpgradePagesIT {
                 .toArray(String[]::new));
     }
 
-    private void open(String page) {
-        open(PAGES.resolve(page));
+    /** Returns the lines of a section's code blocks, without comments. A further line fails the test until that runs it. */
+    private static List<String> commands(String heading, int expected) {
+        List<String> commands = PAGE.section(heading).blocks().stream()
+                .flatMap(block -> block.text().lines())
+                .map(line -> line.replaceFirst("#.*", "").strip())
+                .toList();
+        assertThat(commands).as("the commands below '%s'", heading).hasSize(expected);
+        return commands;
     }
 
-    private void open(Path page) {
-        Markdown.read(page).code().forEach(block -> blocks.add(block.strip()));
+    private static Answer outboxctl(String user, String command) {
+        assertThat(command).startsWith("outboxctl ");
+        return database.outboxctl(user, RunbookPage.words(command).skip(1).toArray(String[]::new));
     }
 
-    /** Runs the page's next block, which must be one command that succeeds. */
-    private String run(String user) {
-        String command = blocks.remove();
-        assertThat(command).startsWith("outboxctl ").hasLineCount(1);
-        Answer answer =
-                database.outboxctl(user, RunbookPage.words(command).skip(1).toArray(String[]::new));
+    /** Runs a command that must succeed, and returns its output. */
+    private static String run(String user, String command) {
+        Answer answer = outboxctl(user, command);
         assertThat(answer.exitCode()).as("%s: %s", command, answer).isZero();
         return answer.out();
     }

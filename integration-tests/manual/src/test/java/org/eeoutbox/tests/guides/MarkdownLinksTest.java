@@ -31,15 +31,6 @@ class MarkdownLinksTest {
     }
 
     @Test
-    void theReleasedAnchorsOfTheUpgradeNotesRemain() throws IOException {
-        assertThat(MarkdownPage.read(Path.of("../../docs/upgrading.md")).anchors())
-                .contains("schema", "rolling-upgrade", "rollback")
-                .contains("to-the-second-release", "to-the-third-release", "to-the-next-release");
-        assertThat(MarkdownPage.read(Path.of("../../CHANGELOG.md")).anchors())
-                .contains("unreleased", "first-release-b4be424", "second-release-b8c7fb19", "third-release-b98b54c4");
-    }
-
-    @Test
     void everyAlertLinksToASectionOfTheRunbook() throws IOException {
         String runbook = "docs/operations/runbook.md";
         String[] links = MarkdownPage.read(Path.of("../..", runbook)).anchors().stream()

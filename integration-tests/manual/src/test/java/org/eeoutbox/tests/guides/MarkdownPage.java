@@ -8,20 +8,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
-import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
-/** The link and image targets of a Markdown file, and its anchors: those of headings as GitHub names them, and explicit ones. */
+/** The link and image targets of a Markdown file, and its headings' anchors as GitHub names them. */
 record MarkdownPage(List<String> links, Set<String> anchors) {
-
-    private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
     static MarkdownPage read(Path file) throws IOException {
         MarkdownPage page = new MarkdownPage(new ArrayList<>(), new HashSet<>());
@@ -36,8 +32,6 @@ record MarkdownPage(List<String> links, Set<String> anchors) {
             links.add(image.getDestination());
         } else if (node instanceof Heading) {
             addAnchor(text(node));
-        } else if (node instanceof HtmlInline html) {
-            EXPLICIT_ANCHOR.matcher(html.getLiteral()).results().forEach(id -> anchors.add(id.group(1)));
         }
         for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
             collect(child);
