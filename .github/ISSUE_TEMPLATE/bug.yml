@@ -15,7 +15,7 @@ body:
     id: release
     attributes:
       label: EE Outbox
-      description: The version in the log line OUTBOX-225, and your outbox.defaults.
+      description: The version in the log line OUTBOX-225.
     validations:
       required: true
   - type: input

@@ -30,7 +30,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The upgrade tests build earlier releases from their commits.
+          # The upgrade tests build the last release from its commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -48,7 +48,7 @@ groups:
         annotations:
           summary: "{{ $value }} events are overdue on channels that no relay has, or are parked for a consumer that no node runs. 'outboxctl status' names them."
           runbook_url: "docs/operations/runbook.md#backlog"
-      # From outbox.defaults=3 on, a poison event is retried for a day before it is quarantined.
+      # A poison event is retried for a day before it is quarantined.
       - alert: OutboxEventKeepsFailing
         expr: max by (channel) (outbox_failing_events unless outbox_channel_paused > 0) > 0
         for: 2m

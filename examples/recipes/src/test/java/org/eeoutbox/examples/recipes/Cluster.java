@@ -84,8 +84,8 @@ final class Cluster implements AutoCloseable {
     }
 
     private static War war(Path directory, URI webhook) throws IOException {
-        String config = "outbox.defaults=5\n" + RecipePagesTest.readme("outbox.consumer.shipments") + "webhook.url="
-                + webhook + "\nwebhook.secret=" + Endpoint.SECRET + "\n";
+        String config = RecipePagesTest.readme("outbox.consumer.shipments") + "webhook.url=" + webhook
+                + "\nwebhook.secret=" + Endpoint.SECRET + "\n";
         War war = War.create(directory.resolve("recipes.war"))
                 .withLibrariesOf(STARTER, jar -> true)
                 .withLibrary(Classpath.jar("com.standardwebhooks.Webhook"))
