@@ -27,6 +27,7 @@ import javax.naming.InitialContext;
 import javax.sql.DataSource;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
@@ -35,7 +36,6 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Repair;
-import org.eeoutbox.spi.InboxCounts;
 
 /** Runs the tests' commands, {@code /command/argument/...}, and responds with lines of text. */
 @WebServlet("/*")

@@ -23,8 +23,8 @@ import java.lang.annotation.Target;
 public @interface AggregateId {
 
     /**
-     * Declares that the integer 0 is a real id. Otherwise it counts as an id that the database has not generated yet: from {@code
-     * outbox.defaults=5} on, {@code fire} throws {@link OutboxMessageException}, and the older sets log a warning.
+     * Declares that the integer 0 is a real id. Otherwise it counts as an id that the database has not generated yet, and
+     * {@code fire} throws {@link OutboxMessageException}.
      *
      * @return {@code false} by default
      */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.eeoutbox.spi.Utf8;
+import org.eeoutbox.internal.payload.Utf8;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -13,8 +13,7 @@ public interface Outbox {
      * Stores a message in the caller's transaction.
      *
      * <p>Requires an active JTA transaction and never ends it: the message leaves if and only if that transaction
-     * commits. Messages of one aggregate leave in the order of the calls. From {@code outbox.defaults=5} on, the commit
-     * fails if this method has thrown.
+     * commits. Messages of one aggregate leave in the order of the calls. The commit fails if this method has thrown.
      *
      * @param message what to publish
      * @return the id of the event, the same at every delivery (a UUID of version 7, RFC 9562)

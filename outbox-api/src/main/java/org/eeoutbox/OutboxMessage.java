@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.eeoutbox.spi.Utf8;
+import org.eeoutbox.internal.payload.Utf8;
 
 /**
  * What is to be published: the payload and everything that describes it. Made by {@link #about(String, String)};

@@ -19,8 +19,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A cancellation requires an active JTA transaction, and takes effect if and only if that commits. It runs on the
  * transaction's own connection and never waits for a broker. It includes events that were fired earlier in the same
- * transaction, but not those fired later: to reschedule, cancel and then fire again. From {@code outbox.defaults=5} on,
- * the commit fails if {@code cancel} has thrown.
+ * transaction, but not those fired later: to reschedule, cancel and then fire again. The commit fails if
+ * {@code cancel} has thrown.
  *
  * <p>An application-scoped CDI bean; inject it. Safe for use by several threads.
  *

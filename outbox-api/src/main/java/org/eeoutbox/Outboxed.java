@@ -28,7 +28,7 @@ import java.lang.annotation.Target;
  * later changes to the object do not matter, and it leaves if and only if the transaction commits. An event that was
  * fired with {@code fireAsync} has no transaction and is refused.
  *
- * <p>From {@code outbox.defaults=5} on, the commit fails if {@code fire} has thrown, even if the caller has caught the
+ * <p>The commit fails if {@code fire} has thrown, even if the caller has caught the
  * exception. Events are stored in the order of the calls, and each is serialised after its synchronous observers.
  *
  * <p>The annotation is a stereotype, hence bean-defining: a marked class is found in every bean archive whose

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
-import org.eeoutbox.spi.Utf8;
 
 /**
  * What a consumer has to know of an event to process it once and in order. Immutable.

@@ -101,7 +101,7 @@ public final class EventCriteria {
     }
 
     /**
-     * Only events that are parked for a consumer or, from schema version 7, have its error. This implies {@link #includeParked}.
+     * Only events that are parked for a consumer or have its error. This implies {@link #includeParked}.
      *
      * @param consumer its name
      * @return other criteria

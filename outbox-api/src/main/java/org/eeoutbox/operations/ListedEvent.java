@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * @param eventId the event's own id, which need not be a UUID; that of {@code stored} for a record that had none
  * @param eventSequence the event's own sequence; empty if it is unordered, or if that is unknown
  * @param channel where it was fired or received
- * @param consumer for whom it is parked, or else whose error it has; the latter is known from schema version 7
+ * @param consumer for whom it is parked, or else whose error it has
  * @param stored the row with the state and the error, whose id the operations take
  */
 @NullMarked

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,9 +34,7 @@ public interface OutboxInspection {
      *
      * @return the same as {@link OutboxOperations#stores}
      */
-    default List<String> stores() {
-        return List.of(Tenants.DEFAULT_STORE);
-    }
+    List<String> stores();
 
     /**
      * Chooses a store, as {@link OutboxOperations#store} does.
@@ -46,10 +43,7 @@ public interface OutboxInspection {
      * @return the inspection of that store alone
      * @throws org.eeoutbox.OutboxOperationException if there is no such store
      */
-    default OutboxInspection store(String name) {
-        Texts.requireDefaultStore(name);
-        return this;
-    }
+    OutboxInspection store(String name);
 
     /**
      * Reports each channel's state and backlog. The cost grows with neither backlog nor history.
@@ -61,11 +55,9 @@ public interface OutboxInspection {
     /**
      * Lists the consumers that running nodes have registered. One that was removed stays listed for up to 30 minutes.
      *
-     * @return the consumers' names by channel, both sorted; empty before schema version 6, or if the database user may not read them
+     * @return the consumers' names by channel, both sorted; empty if the database user may not read them
      */
-    default Map<String, List<String>> consumersByChannel() {
-        return Map.of();
-    }
+    Map<String, List<String>> consumersByChannel();
 
     /**
      * Names the consumers that an operation on some events would affect. Call it before a bulk operation, whose result only counts.
@@ -78,9 +70,7 @@ public interface OutboxInspection {
      * @param criteria which events; all that match are read
      * @return one entry for each channel that has such events, sorted by channel; by default none
      */
-    default List<AffectedConsumers> affectedConsumers(EventCriteria criteria) {
-        return List.of();
-    }
+    List<AffectedConsumers> affectedConsumers(EventCriteria criteria);
 
     /**
      * Groups all quarantined events by channel, event type and error kind.
@@ -97,9 +87,7 @@ public interface OutboxInspection {
      * @param from {@link Page#next()} of the previous page; empty for the first page
      * @return one page
      */
-    default Page<ListedEvent> events(EventCriteria criteria, int limit, Optional<String> from) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot list events.");
-    }
+    Page<ListedEvent> events(EventCriteria criteria, int limit, Optional<String> from);
 
     /**
      * Lists an aggregate's events in all states, newest first, as far back as history is retained.
@@ -131,9 +119,7 @@ public interface OutboxInspection {
      * @param from {@link AggregateView#next()} of the previous page; empty for the first page
      * @return one page of events, with the totals of all pages
      */
-    default AggregateView aggregate(AggregateRef aggregate, int limit, Optional<String> from) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot show an aggregate.");
-    }
+    AggregateView aggregate(AggregateRef aggregate, int limit, Optional<String> from);
 
     /**
      * Looks up an id of unknown kind: that of an aggregate, an event, a received event or a parked copy.
@@ -142,9 +128,7 @@ public interface OutboxInspection {
      * @param tenant whose aggregate or event it is; empty for the current tenant, if there is one
      * @return all that has this id
      */
-    default SearchResult search(String text, Optional<String> tenant) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot search.");
-    }
+    SearchResult search(String text, Optional<String> tenant);
 
     /**
      * Lists the consumers that have rows in this database's inbox.
@@ -160,27 +144,21 @@ public interface OutboxInspection {
      *
      * @return the names, sorted
      */
-    default List<String> pausedChannels() {
-        return List.of();
-    }
+    List<String> pausedChannels();
 
     /**
      * Lists the consumers that are {@linkplain OutboxOperations#pauseConsumer paused}.
      *
-     * @return by channel and name; none before schema version 7, and in a store other than the default one
+     * @return by channel and name; none in a store other than the default one
      */
-    default List<ConsumerPause> pausedConsumers() {
-        return List.of();
-    }
+    List<ConsumerPause> pausedConsumers();
 
     /**
      * Lists the periods in which running consumers have missed events, until those are replayed or a day has passed.
      *
-     * @return by channel, consumer and type; none before schema version 8, and in a store other than the default one
+     * @return by channel, consumer and type; none in a store other than the default one
      */
-    default List<ConsumerGap> consumerGaps() {
-        return List.of();
-    }
+    List<ConsumerGap> consumerGaps();
 
     /**
      * Lists the audit log, newest first.
@@ -200,9 +178,7 @@ public interface OutboxInspection {
      * @param since the earliest time, by the database's clock
      * @return at most {@value #MAX_PAGE}, newest first
      */
-    default List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot list requests to reprocess.");
-    }
+    List<AuditEntry> reprocessings(UUID id, String consumer, Instant since);
 
     /**
      * Reads an event's payload and headers. Returns them only after an audit entry with the action {@code reveal} is

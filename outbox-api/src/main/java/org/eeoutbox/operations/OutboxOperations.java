@@ -48,9 +48,7 @@ public interface OutboxOperations {
      *
      * @return {@value Tenants#DEFAULT_STORE}, and then the names in {@link Tenants#stores}, sorted
      */
-    default List<String> stores() {
-        return List.of(Tenants.DEFAULT_STORE);
-    }
+    List<String> stores();
 
     /**
      * Names the store of a tenant's new events. Also accepts {@value OutboxInspection#VIEWER_ROLE}.
@@ -59,9 +57,7 @@ public interface OutboxOperations {
      * @return one of {@link #stores}
      * @throws org.eeoutbox.OutboxOperationException if that store is not listed
      */
-    default String storeOf(String tenant) {
-        return Tenants.DEFAULT_STORE;
-    }
+    String storeOf(String tenant);
 
     /**
      * Chooses a store. The result checks the roles at each call, and writes to that store's audit. It ignores the current
@@ -71,10 +67,7 @@ public interface OutboxOperations {
      * @return thread-safe operations on that store alone
      * @throws org.eeoutbox.OutboxOperationException if there is no such store
      */
-    default OutboxOperations store(String name) {
-        Texts.requireDefaultStore(name);
-        return this;
-    }
+    OutboxOperations store(String name);
 
     /**
      * Lists events.
@@ -101,11 +94,9 @@ public interface OutboxOperations {
      * {@value OutboxInspection#VIEWER_ROLE}.
      *
      * @param id the event, or a parked copy
-     * @return at most 16,000 characters; empty if no exception was thrown, or if the schema is older than version 6
+     * @return at most 16,000 characters; empty if no exception was thrown
      */
-    default Optional<String> stackTrace(UUID id) {
-        return Optional.empty();
-    }
+    Optional<String> stackTrace(UUID id);
 
     /**
      * Finds events that are parked for consumers. The history is searched only if no unpublished event matches, which can
@@ -114,9 +105,7 @@ public interface OutboxOperations {
      * @param id the id of a parked event, or the CloudEvents id of the event that was received
      * @return that parked event, or the received event's copies in the order of their channels; by default none
      */
-    default List<ParkedEvent> parked(String id) {
-        return List.of();
-    }
+    List<ParkedEvent> parked(String id);
 
     /**
      * What an event carries. Not audited, unlike {@link OutboxInspection#reveal}.
@@ -220,11 +209,8 @@ public interface OutboxOperations {
      * @return what was done
      * @throws org.eeoutbox.OutboxOperationException if the criteria have an error kind or are {@linkplain EventCriteria#scheduled
      *     scheduled}, since those can change between a preview and the operation
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default DiscardReport discardUnpublished(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot discard unpublished events.");
-    }
+    DiscardReport discardUnpublished(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
      * Ends the back-off or the requested wait of the matching events, which keep their attempts. Scheduled and quarantined events
@@ -237,11 +223,8 @@ public interface OutboxOperations {
      * @param criteria which ones; waiting
      * @param intent the reason, and whether this is a dry run
      * @return the number of events, and what else they wait for; not done if none was waiting for a later retry
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default Outcome retry(EventCriteria criteria, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot retry many events.");
-    }
+    Outcome retry(EventCriteria criteria, Intent intent);
 
     /**
      * {@linkplain #republish(UUID, Intent) Retries} all matching events that have failed, whether they await a retry or are
@@ -252,11 +235,8 @@ public interface OutboxOperations {
      * @param intent the reason, and whether this is a dry run
      * @param progress gets the totals after every transaction, on the caller's thread
      * @return what was done
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default RetryReport retryFailed(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot retry all failed events.");
-    }
+    RetryReport retryFailed(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
      * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
@@ -276,9 +256,7 @@ public interface OutboxOperations {
      * @param intent the reason; a dry run only counts
      * @return the rows per table
      */
-    default Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
-    }
+    Erasure erase(AggregateKey aggregate, boolean includeUnpublished, Intent intent);
 
     /**
      * Deletes a published event from the history, for example because its payload contains a secret. The database user
@@ -288,9 +266,7 @@ public interface OutboxOperations {
      * @param intent the reason, and whether this is a dry run
      * @return not done if the event is unknown, or if a copy of it is pending, waiting or quarantined
      */
-    default Erasure erase(UUID id, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
-    }
+    Erasure erase(UUID id, Intent intent);
 
     /**
      * Deletes all events of a {@linkplain org.eeoutbox.spi.Tenants tenant}: pending, scheduled, waiting, quarantined and
@@ -309,9 +285,7 @@ public interface OutboxOperations {
      * @return the rows per table; not done if there were none, or if some remain
      * @throws org.eeoutbox.OutboxOperationException if no tenant can have that name, or its store is no longer listed
      */
-    default Erasure eraseTenant(String tenant, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure.");
-    }
+    Erasure eraseTenant(String tenant, Intent intent);
 
     /**
      * Sends published events once more, with their ids: whatever recognises duplicates will drop them. They leave in the
@@ -340,12 +314,8 @@ public interface OutboxOperations {
      * @param progress gets the totals after every transaction, on the caller's thread
      * @return the missed events; those that an operator has discarded, or that follow a parked event, are passed over
      * @throws org.eeoutbox.OutboxOperationException if no running application has the consumer, or its inbox cannot show what it has missed
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default BulkOutcome catchUp(
-            EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot deliver missed events.");
-    }
+    BulkOutcome catchUp(EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
      * Delivers missed events as {@link #catchUp(EventCriteria, String, Intent, Consumer)} does, but can select several types. Its dry
@@ -358,12 +328,9 @@ public interface OutboxOperations {
      * @param progress gets the totals after every transaction, on the caller's thread
      * @return the counts
      * @throws org.eeoutbox.OutboxOperationException if no running application has the consumer, or its inbox cannot show what it has missed
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default CatchUpReport catchUp(
-            EventCriteria criteria, Set<String> types, String consumer, Intent intent, Consumer<BulkOutcome> progress) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot deliver missed events.");
-    }
+    CatchUpReport catchUp(
+            EventCriteria criteria, Set<String> types, String consumer, Intent intent, Consumer<BulkOutcome> progress);
 
     /**
      * Makes one consumer process a published event once more, so that its effect happens again. No other consumer and no
@@ -382,12 +349,9 @@ public interface OutboxOperations {
      * @param consumer its name, which is the value of its {@code @Idempotent} if it has one
      * @param intent the reason, and whether this is a dry run
      * @return not done, with the cause, if no running application has the consumer, if that has not processed the event or is
-     *     still to do so, if the history no longer has the event, or if the schema is older than version 6
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     *     still to do so, or if the history no longer has the event
      */
-    default Outcome reprocess(UUID id, String consumer, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot reprocess events.");
-    }
+    Outcome reprocess(UUID id, String consumer, Intent intent);
 
     /**
      * Stops the relays of a channel from taking up events; those in flight end. Events are captured as before.
@@ -409,8 +373,7 @@ public interface OutboxOperations {
 
     /**
      * Stops the calls of one consumer, on all nodes and for all tenants, until {@link #resumeConsumer}. Each node notices
-     * that at its next heartbeat, and running calls finish. The pause lasts over restarts, and uses no attempts. Nodes
-     * of release 5 and earlier ignore it.
+     * that at its next heartbeat, and running calls finish. The pause lasts over restarts, and uses no attempts.
      *
      * <p>With {@code on-failure=park}, the consumer's events are parked in order, and the channel's other consumers go on.
      * Otherwise they all wait, and the events stay in the outbox or in the broker.
@@ -419,12 +382,9 @@ public interface OutboxOperations {
      * @param consumer the value of its {@code @Idempotent}, or else the simple name of its class
      * @param intent the reason, and whether this is a dry run
      * @return done, with an explanation of who else waits; not done if it is paused already, if no node has reported
-     *     the consumer to this store, which must be the default one, or if the schema is older than version 7
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
+     *     the consumer to this store, which must be the default one
      */
-    default Outcome pauseConsumer(String channel, String consumer, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot pause consumers.");
-    }
+    Outcome pauseConsumer(String channel, String consumer, Intent intent);
 
     /**
      * Ends a consumer's {@linkplain #pauseConsumer pause}. It then gets the events that it has missed, in order.
@@ -433,11 +393,8 @@ public interface OutboxOperations {
      * @param consumer its name
      * @param intent the reason, and whether this is a dry run
      * @return not done if it is not paused, or unknown
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default Outcome resumeConsumer(String channel, String consumer, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot resume consumers.");
-    }
+    Outcome resumeConsumer(String channel, String consumer, Intent intent);
 
     /**
      * Records that a consumer was removed on purpose, so that the overview stops reporting that no node runs it. Its parked events
@@ -447,11 +404,8 @@ public interface OutboxOperations {
      * @param consumer its name
      * @param intent the reason, and whether this is a dry run
      * @return not done if a node runs it, or none has reported it
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default Outcome forgetConsumer(String channel, String consumer, Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot forget consumers.");
-    }
+    Outcome forgetConsumer(String channel, String consumer, Intent intent);
 
     /**
      * Makes every aggregate continue above all sequences issued so far, including those lost in a restore or an
@@ -462,10 +416,6 @@ public interface OutboxOperations {
      *
      * @param intent the reason, and whether this is a dry run
      * @return done, with the next sequence in its explanation
-     * @throws org.eeoutbox.OutboxConfigurationException if the schema is older than version 3
-     * @throws UnsupportedOperationException if a custom implementation does not override this method
      */
-    default Outcome restartSequences(Intent intent) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot restart sequences.");
-    }
+    Outcome restartSequences(Intent intent);
 }

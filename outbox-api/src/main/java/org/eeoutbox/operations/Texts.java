@@ -2,9 +2,8 @@ package org.eeoutbox.operations;
 
 import java.util.Objects;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.TenantNames;
-import org.eeoutbox.spi.Tenants;
-import org.eeoutbox.spi.Utf8;
 
 /** The one rule for texts that operators give. */
 final class Texts {
@@ -29,13 +28,5 @@ final class Texts {
             throw new OutboxOperationException("The tenant of an operation has an invalid name: " + reason + ".");
         });
         return name;
-    }
-
-    /** For implementations that work on one set of tables. */
-    static void requireDefaultStore(String name) {
-        if (!name.equals(Tenants.DEFAULT_STORE)) {
-            throw new OutboxOperationException(
-                    "Unknown store '%.100s'. There is only the store '%s'.".formatted(name, Tenants.DEFAULT_STORE));
-        }
     }
 }

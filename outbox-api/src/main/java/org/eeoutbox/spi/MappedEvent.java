@@ -14,6 +14,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.KnownKeys;
 
 /**
  * An event class that the application does not own, described by configuration in place of {@link Outboxed}:
@@ -101,9 +102,10 @@ public final class MappedEvent {
      * Environment variables that would describe a class, if they could tell its name. Some servers list them as they are
      * written only.
      *
+     * @param config the application's configuration
      * @return a sentence for each
      */
-    static List<String> strangers(Config config) {
+    public static List<String> strangers(Config config) {
         List<String> starts = names(config).stream()
                 .map(KEY::matcher)
                 .filter(Matcher::matches)

@@ -2,6 +2,7 @@ package org.eeoutbox.spi;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eeoutbox.internal.host.ApplicationLoader;
 
 /**
  * Whether the application is traced. MicroProfile Telemetry is off unless the configuration turns it on, but a server may

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.naming.NoInitialContextException;
 import org.eeoutbox.internal.config.ChannelProperties;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** A channel's connection factory and destinations. Create and use it on a thread of the application. */
 final class Provider {

@@ -9,7 +9,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SharedKafkaLogin;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 
 /** The advice that producers and consumers give when they cannot connect. */
 final class ConnectionAdvice {

@@ -14,13 +14,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.eeoutbox.internal.connector.SendBatch;
 import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.support.AttributeReader;
 import org.eeoutbox.spi.broker.SendAbortedException;
-import org.eeoutbox.spi.broker.SendBatch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,9 +19,9 @@ import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
 import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
 import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.connector.SendBatch;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.support.ReceiveLoop;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.broker.SendBatch;
 
 /** Publishes the outbox's events and consumes topics, with one Kafka client per channel. Wiring needs no broker. Thread-safe. */
 @ApplicationScoped

@@ -22,9 +22,9 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.KafkaHostVerification;
+import org.eeoutbox.internal.config.MessagingKeys;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.support.AttributeReader;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.Nullable;
 
 /** The validated attributes of an incoming channel. Immutable; not a record, whose {@code toString} would show passwords. */

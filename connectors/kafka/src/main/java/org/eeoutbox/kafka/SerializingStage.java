@@ -12,12 +12,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.connector.SendBatch;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.kafka.RegistryClient;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.SendAbortedException;
-import org.eeoutbox.spi.broker.SendBatch;
 
 /**
  * Applies a channel's {@code value.serializer} to batches on their way to the publisher, in order and off the relay's threads.

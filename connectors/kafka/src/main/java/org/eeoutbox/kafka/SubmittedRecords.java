@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.eeoutbox.spi.broker.SendBatch;
+import org.eeoutbox.internal.connector.SendBatch;
 
 /** The records of one message, all for one topic. Reports only the first outcome of each. Thread-safe. */
 final class SubmittedRecords {

@@ -16,10 +16,10 @@ import org.apache.kafka.common.utils.Utils;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.payload.PayloadFormats;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadFormat;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.core.ConditionFactory;
-import org.eeoutbox.spi.broker.SendBatch;
+import org.eeoutbox.internal.connector.SendBatch;
 
 /** Numbered records of one key. Hooks suspend the connector's threads at chosen records. */
 final class ScriptedBatch implements SendBatch {

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.SerializationException;
+import org.eeoutbox.internal.connector.SendBatch;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.spi.PayloadFormat;
-import org.eeoutbox.spi.broker.SendBatch;
 import org.junit.jupiter.api.Test;
 
 class SerializingStageTest {

@@ -3,11 +3,11 @@ package org.eeoutbox.rabbitmq;
 import java.time.Duration;
 import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.connector.TcpProbe;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.eeoutbox.spi.broker.DestinationTemplate;
-import org.eeoutbox.spi.broker.TcpProbe;
 
 /** The relay's view of one outgoing channel. */
 record RabbitChannel(RabbitEndpoint endpoint, String exchange, DestinationTemplate routingKey, Duration deliveryTimeout)

@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
@@ -141,22 +140,6 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
             Mismatches.raise(e, mapper);
             throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
         }
-    }
-
-    /**
-     * Finds the first object that both lacks properties of its class and has others.
-     *
-     * @param payload JSON in UTF-8
-     * @param type the class that it is read as
-     * @return empty if there is none
-     * @deprecated The outbox no longer calls it, and its result is an internal type.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Optional<UnmatchedProperties> unmatched(byte[] payload, Type type) {
-        return compare(payload, type).stream()
-                .filter(each -> !each.missing().isEmpty() && !each.unknown().isEmpty())
-                .findFirst();
     }
 
     @Override

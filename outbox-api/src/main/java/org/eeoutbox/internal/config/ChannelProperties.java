@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.spi.MessagingKeys;
 
 /**
  * The effective attributes of one messaging channel: its own, then its connector's, then the defaults. Thread-safe.

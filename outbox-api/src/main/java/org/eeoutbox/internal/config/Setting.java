@@ -7,15 +7,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.RelayMode;
 
 /**
  * Every {@code outbox.*} key, with its default and its range as a user would write them. The default is empty if there is
  * none, or if it follows from other settings. {@code ConfigurationPageTest} keeps the manual equal to this table.
  */
 public enum Setting {
-    /** Selects a {@code DefaultSet}. */
-    DEFAULTS("outbox.defaults", "1", "1", "5"),
+    /** Has no effect, and is {@linkplain DefaultsKey refused} unless it is 5. */
+    DEFAULTS("outbox.defaults", "5"),
     /** The CloudEvents source of this application's events. */
     SOURCE("outbox.source", "/outbox"),
     /** The channel of an event that names none. */
@@ -29,9 +28,9 @@ public enum Setting {
     /** The largest payload that can be fired. */
     PAYLOAD_MAX_BYTES("outbox.payload.max-bytes", "1MB", "1", "2147483647"),
     /** Whether the checks of event classes are strict. */
-    PAYLOAD_STRICT("outbox.payload.strict", "false"),
+    PAYLOAD_STRICT("outbox.payload.strict", "true"),
     /** Whether a consumer's class that cannot be read correctly fails the deployment. */
-    PAYLOAD_STRICT_CONSUMERS("outbox.payload.strict-consumers", "false"),
+    PAYLOAD_STRICT_CONSUMERS("outbox.payload.strict-consumers", "true"),
     /** The classes whose mapping by JSON-B is meant, although it differs from that by Jackson. */
     PAYLOAD_ACCEPTED_CLASSES("outbox.payload.accepted-classes", ""),
     /** The keys that encrypt payloads. */
@@ -44,9 +43,9 @@ public enum Setting {
     MESSAGING_STRICT("outbox.messaging.strict", "false"),
 
     /** Whether a group, queue or subscription may be named after the consumers. */
-    MESSAGING_DERIVED_NAMES("outbox.messaging.derived-names", "true"),
+    MESSAGING_DERIVED_NAMES("outbox.messaging.derived-names", "false"),
     /** Whether the test kit parks without being asked to. */
-    TESTING_PARKING("outbox.testing.parking", "false"),
+    TESTING_PARKING("outbox.testing.parking", "true"),
     /** The server on which the test kit creates its databases, instead of using H2. */
     TESTING_DATABASE_URL("outbox.testing.database.url", ""),
     /** The test kit's user on that server. */
@@ -64,7 +63,7 @@ public enum Setting {
     /** How long the history is kept. */
     RETENTION("outbox.retention", "1d"),
     /** How long an idle aggregate's counter is kept. */
-    AGGREGATE_RETENTION("outbox.aggregate.retention", "", "1h", "36500d"),
+    AGGREGATE_RETENTION("outbox.aggregate.retention", "90d", "1h", "36500d"),
     /** How long audit entries are kept. */
     AUDIT_RETENTION("outbox.audit.retention", "365d"),
 
@@ -113,7 +112,7 @@ public enum Setting {
     CHANNEL_ROLLOUT("outbox.channel.<name>.rollout", "100", "0", "100"),
 
     /** A consumer's own {@link #ATTEMPTS_MAX}. */
-    CONSUMER_ATTEMPTS_MAX("outbox.consumer.<channel>.attempts.max", "", "1", "1000"),
+    CONSUMER_ATTEMPTS_MAX("outbox.consumer.<channel>.attempts.max", "400", "1", "1000"),
     /** A consumer's own {@link #ATTEMPTS_MIN_DELAY}. */
     CONSUMER_MIN_DELAY("outbox.consumer.<channel>.attempts.min-delay", "", "1ms", "1d"),
     /** A consumer's own {@link #ATTEMPTS_MAX_DELAY}. */
@@ -125,11 +124,11 @@ public enum Setting {
     /** When a consumer whose calls succeed is diverted. */
     CONSUMER_PARK_SLOWER_THAN("outbox.consumer.<channel>.park-slower-than", "off", "10ms", "1d"),
     /** Whether an outage uses no attempts. */
-    CONSUMER_CIRCUIT_BREAKER("outbox.consumer.<channel>.circuit-breaker", "false"),
+    CONSUMER_CIRCUIT_BREAKER("outbox.consumer.<channel>.circuit-breaker", "true"),
     /** What becomes of a failed event. */
-    CONSUMER_ON_FAILURE("outbox.consumer.<channel>.on-failure", "retry"),
+    CONSUMER_ON_FAILURE("outbox.consumer.<channel>.on-failure", "park"),
     /** The calls that run at once. */
-    CONSUMER_CONCURRENCY("outbox.consumer.<channel>.concurrency", "", "1", "256"),
+    CONSUMER_CONCURRENCY("outbox.consumer.<channel>.concurrency", "1", "1", "256"),
     /** The most events in one transaction. */
     CONSUMER_BATCH_SIZE("outbox.consumer.<channel>.batch-size", "1", "1", "1000"),
     /** When a call counts as slow. */
@@ -137,7 +136,7 @@ public enum Setting {
     /** The threads that replace those of slow calls. */
     CONSUMER_SPARE_THREADS("outbox.consumer.<channel>.spare-threads", "8", "0", "256"),
     /** When a call is interrupted. */
-    CONSUMER_TIMEOUT("outbox.consumer.<channel>.timeout", "off", "10ms", "1d"),
+    CONSUMER_TIMEOUT("outbox.consumer.<channel>.timeout", "1min", "10ms", "1d"),
     /** What follows from a caught SQL error. */
     CONSUMER_ABORTED_TRANSACTION("outbox.consumer.<channel>.aborted-transaction", "fail"),
     /** What becomes of an event that no method takes. */
@@ -254,7 +253,7 @@ public enum Setting {
     }
 
     /**
-     * The default, unless a {@code DefaultSet} has another.
+     * The default.
      *
      * @return empty if there is none
      */

@@ -34,7 +34,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default; empty if there is neither
      */
     public String text() {
-        return reader.text(key).orElse(defaultText());
+        return reader.text(key).orElse(setting.fallback());
     }
 
     /**
@@ -66,7 +66,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      */
     public <E extends Enum<E>> E choice(Class<E> type, String rule) {
         Function<String, E> parser = text -> Enum.valueOf(type, text.toUpperCase(Locale.ROOT));
-        return reader.read(key, parser.apply(defaultText()), rule, parser);
+        return reader.read(key, parser.apply(setting.fallback()), rule, parser);
     }
 
     /**
@@ -102,10 +102,6 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
                 .intValue();
     }
 
-    private String defaultText() {
-        return DefaultSet.defaultOf(setting, reader);
-    }
-
     private static BigDecimal percent(String text) {
         if (text.endsWith("%")) {
             return new BigDecimal(text.substring(0, text.length() - 1).strip());
@@ -128,7 +124,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
         String rule = "a size from " + min + " to " + max + " bytes, such as 65536, 500kB, 1MB or 8MiB";
         return reader.read(
                 key,
-                Quantities.bytes(defaultText()),
+                Quantities.bytes(setting.fallback()),
                 rule,
                 text -> ConfigReader.within(Quantities.bytes(text), min, max));
     }
@@ -159,7 +155,7 @@ public record SettingValue(ConfigReader reader, Setting setting, String key) {
      * @return the value or the default
      */
     public Duration durationFrom(Duration first) {
-        return durationFrom(first, Quantities.duration(defaultText()));
+        return durationFrom(first, Quantities.duration(setting.fallback()));
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
 /**

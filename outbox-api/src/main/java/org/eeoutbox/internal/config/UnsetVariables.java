@@ -72,24 +72,23 @@ public final class UnsetVariables {
             search.follow(name, 0);
             search.unset.stream().findFirst().ifPresent(unset -> found.put(key.text(), mistake(key.text(), unset)));
             if (search.hasUnclosed) {
-                found.putIfAbsent(key.text(), malformed(key.text(), "without a closing '}'", 5));
+                found.putIfAbsent(key.text(), malformed(key.text(), "without a closing '}'"));
             }
         }
         return found;
     }
 
     /** Quotes no part of the value, which may be a password. */
-    private static Mistake malformed(String key, String defect, int refusedFrom) {
+    private static Mistake malformed(String key, String defect) {
         return new Mistake(
                 "'" + key + "' has a reference " + defect + ", so the key would be ignored or incomplete.",
                 "Write it as ${NAME}.",
-                "put a backslash before the dollar sign, or two in a properties file",
-                refusedFrom);
+                "put a backslash before the dollar sign, or two in a properties file");
     }
 
     private static Mistake mistake(String key, String variable) {
         if (variable.isEmpty()) {
-            return malformed(key, "without a name", 4);
+            return malformed(key, "without a name");
         }
         // What looks like a reference may be a part of a password.
         boolean hidden = SECRET_KEY.matcher(key).matches()

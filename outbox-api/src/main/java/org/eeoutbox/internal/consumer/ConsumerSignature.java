@@ -140,19 +140,18 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Finds the name that the consumer had up to release 5, which saw an {@code @Idempotent} only beside the {@code @Incoming}.
+     * Finds the name under which release 5 and earlier have parked the consumer's events. They saw an {@code @Idempotent} only
+     * beside the {@code @Incoming}.
      *
-     * @return usually the simple name of the bean's class; empty if the name has not changed
+     * @return the present name, unless that is inherited
      */
-    public Optional<String> formerName() {
+    public String formerName() {
         Method incoming = incoming();
-        String former = Optional.ofNullable(incoming.getAnnotation(Idempotent.class))
+        return Optional.ofNullable(incoming.getAnnotation(Idempotent.class))
                 .or(() -> Optional.ofNullable(incoming.getDeclaringClass().getAnnotation(Idempotent.class)))
+                .filter(any -> idempotent().isPresent())
                 .map(Idempotent::value)
                 .orElse(beanClass.getSimpleName());
-        return idempotentName()
-                .filter(name -> !name.equals(former) && !channels().isEmpty())
-                .map(name -> former);
     }
 
     /**

@@ -4,7 +4,6 @@ import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -82,19 +81,6 @@ public interface ConsumerSupport extends ReadChecks {
      * @return whether the event would be ignored as a duplicate
      */
     boolean hasProcessed(EventMetadata event, String channel, String consumer);
-
-    /**
-     * Reads the highest sequence that a consumer's inbox has recorded for an event's aggregate, in a separate
-     * transaction.
-     *
-     * @param event any event
-     * @param channel as {@code @Incoming} names it
-     * @param consumer the name in {@code @Idempotent}
-     * @return empty if the event has no sequence, or the inbox has none for its aggregate
-     */
-    default OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
-        return OptionalLong.empty();
-    }
 
     /**
      * Makes an event's successors wait for it, also if the inbox has seen no event of its aggregate.

@@ -2,7 +2,6 @@ package org.eeoutbox.internal.consumer;
 
 import java.time.Instant;
 import java.util.List;
-import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -87,10 +87,9 @@ public interface MissedEvents {
      * @param own the subscriptions of all the node's consumers
      * @param started what an earlier call has returned, or null
      * @param startNanos the node's start, by {@link System#nanoTime}
-     * @return the node's start by the database's clock; null if the tables are too old
+     * @return the node's start by the database's clock
      * @throws org.eeoutbox.OutboxStoreException if the database fails
      */
-    @Nullable
     Instant announce(List<Interest> own, @Nullable Instant started, long startNanos);
 
     /**

@@ -33,7 +33,7 @@ public interface ReadChecks {
     }
 
     /**
-     * Finds what JSON-B reads correctly only on some nodes. No set of defaults rejects it.
+     * Finds what JSON-B reads correctly only on some nodes.
      *
      * @param type the consumer's class
      * @return one message for each such property, with the fix

@@ -15,9 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * An operator's request that one consumer process an event again. This is a stored format.
  *
  * <p>A request is an unordered event on the consumer's {@linkplain Parking#channel parking channel}, with the content
- * of either a parked copy or the producer's own row. A header marks it, since earlier releases drop a column that they
- * do not know when they move a row. Those releases would treat a request as a duplicate, so it has a row format that
- * they do not deliver.
+ * of either a parked copy or the producer's own row. A header marks it, and it has a row format of its own.
  *
  * <p>If the consumer does not park, that channel has no health details, and gets its gauges at a node's next start.
  * Unless the consumer's {@code order} is {@code ignore}, a request does not overlap with its other calls for that
@@ -34,8 +32,8 @@ public final class ReprocessRequest {
     public static final int FORMAT = 2;
 
     /**
-     * The {@code format} of a request for a missed event that releases up to 9 must leave to newer nodes. They do not keep
-     * such requests in order, and release 8 repeats the effect of an event that a broker has delivered meanwhile.
+     * The {@code format} of a request for a missed event that is kept in order, and that takes no effect if a broker
+     * has delivered the event meanwhile.
      */
     public static final int CATCH_UP_FORMAT = 3;
 

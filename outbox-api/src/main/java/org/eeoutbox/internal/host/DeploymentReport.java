@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ClassList;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
  * Separates the event classes that an application fires from those that it only has in a shared jar. Any code can fire

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Reflection;
-import org.eeoutbox.spi.EventClasses;
 
 /**
  * Decides whether the event or the schema registry has made a Kafka serializer or deserializer fail. They have no common

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when it was read, by the database's clock
  * @param rows by name
- * @param nodes those that run first; none before schema version 9
+ * @param nodes those that run first
  * @param notices what may need attention, although it changes no row's state
  */
 public record DiagnosedOverview(Instant at, List<Row> rows, List<NodeSummary> nodes, List<String> notices) {

@@ -7,7 +7,7 @@ import jakarta.json.spi.JsonProvider;
 import java.io.Reader;
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 
 /**
  * Finds Yasson and Parsson where Apache Johnzon is the default provider, as it is on WildFly once its jars are in the WAR.

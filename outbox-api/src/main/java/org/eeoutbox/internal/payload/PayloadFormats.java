@@ -12,9 +12,9 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.MappedEvent;
-import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.PayloadFormat;
 
 /**

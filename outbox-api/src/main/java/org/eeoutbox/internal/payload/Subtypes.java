@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /**

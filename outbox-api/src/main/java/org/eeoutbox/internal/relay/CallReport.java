@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the status knows about a channel's calls. It comes from the nodes' reports where all nodes write one. Older nodes, older
- * tables and tenants' stores have only the sentences in the error column of a reserved event, so those are a data format that is
+ * What the status knows about a channel's calls. It comes from the nodes' reports where all nodes write one. Tenants' stores, and
+ * nodes that may not write a report, have only the sentences in the error column of a reserved event, so those are a data format that is
  * shared with other releases. Do not reword them.
  *
  * @param method the method of the last call that the report names, which is the longest; null if it names none

@@ -1,6 +1,5 @@
 package org.eeoutbox.internal.relay;
 
-import org.eeoutbox.spi.CapturedEvents;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -12,7 +12,7 @@ public enum Liveness {
     RUNNING,
     /** It has no row, or an expired one. */
     STOPPED,
-    /** The tables are too old to tell, or may not be read. */
+    /** The tables may not be read. */
     UNKNOWN;
 
     /** How often a node renews its rows in outbox_node and outbox_report. */

@@ -36,7 +36,7 @@ public interface NodeDirectory {
      * Stores a node's description, and removes those of nodes that are long gone.
      *
      * @param node this node
-     * @return false if the tables are too old, or the roles have not been renewed since their migration
+     * @return false if the roles have not been renewed since the migration
      */
     boolean describe(NodeDescription node);
 
@@ -75,7 +75,7 @@ public interface NodeDirectory {
      * Reads which types of a channel have ever had a consumer.
      *
      * @param channel as {@code @Incoming} names it
-     * @return those of all applications; none if the tables are too old
+     * @return those of all applications; none if access is denied
      */
     List<TypeUse> typeUses(String channel);
 
@@ -83,27 +83,19 @@ public interface NodeDirectory {
      * Reads the descriptions of a channel's consumers, including those of releases that no longer run.
      *
      * @param channel as {@code @Incoming} names it
-     * @return those of all applications, the newest first; none if the tables are too old
+     * @return those of all applications, the newest first; none if access is denied
      */
     List<DescribedConsumer> everDescribed(String channel);
 
     /**
-     * Finds out whether some deployment has a consumer.
-     *
-     * @param channel the consumer's parking channel
-     * @return whether a relay has recorded the consumer lately; false if the tables are too old to show that
-     */
-    boolean isOffered(String channel);
-
-    /**
      * Finds the consumers that operators have paused.
      *
-     * @return their {@linkplain Subscription#ownChannel parking channels}; empty if the tables are too old for pauses
+     * @return their {@linkplain Subscription#ownChannel parking channels}
      */
-    Optional<Set<String>> paused();
+    Set<String> paused();
 
     /**
-     * Records a node's consumers, so that operators can pause them. Requires schema version 7.
+     * Records a node's consumers, so that operators can pause them.
      *
      * @param consumers all consumers of the node
      */
@@ -112,7 +104,7 @@ public interface NodeDirectory {
     /**
      * Opens the {@link CallJournal} of this store.
      *
-     * @return empty if the schema is too old to have it
+     * @return the journal, without reaching the database
      */
-    Optional<CallJournal> journal();
+    CallJournal journal();
 }

@@ -15,7 +15,7 @@ public interface ReportWriter {
     record Conflict(String channel, String node, String destination) {}
 
     /**
-     * Replaces the node's report. Does nothing before schema version 9.
+     * Replaces the node's report.
      *
      * @param report always with the same id
      * @return the present conflicts

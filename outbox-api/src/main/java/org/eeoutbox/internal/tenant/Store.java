@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
 
 /** One set of outbox tables. It holds no thread and no connection, and only its parts reach the database. Thread-safe. */

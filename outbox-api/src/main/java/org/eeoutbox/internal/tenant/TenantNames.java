@@ -6,8 +6,8 @@ import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.spi.Tenants;
-import org.eeoutbox.spi.Utf8;
 
 /** The rules for a tenant's name, and the CloudEvents attributes that carry it. {@link QualifiedId} puts it into an aggregate's id. */
 public final class TenantNames {

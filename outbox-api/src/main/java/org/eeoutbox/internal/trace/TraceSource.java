@@ -1,7 +1,7 @@
 package org.eeoutbox.internal.trace;
 
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.spi.Tracing;
 
 /** Which instance of OpenTelemetry traces the application. */

@@ -3,6 +3,8 @@ package org.eeoutbox.spi.broker;
 import java.time.Duration;
 import java.util.Optional;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.connector.SendBatch;
+import org.eeoutbox.internal.connector.TcpProbe;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 
 /** The broker-specific behaviour of one validated channel. Must be thread-safe; only {@link #probe} may block. */

@@ -15,6 +15,7 @@ import org.apache.qpid.proton.amqp.messaging.Data;
 import org.apache.qpid.proton.message.Message;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.connector.TcpProbe;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.broker.BoundChannel;
@@ -22,7 +23,6 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
 import org.eeoutbox.spi.broker.DestinationTemplate;
-import org.eeoutbox.spi.broker.TcpProbe;
 
 /**
  * Makes AMQP 1.0 messages in the binary mode of the CloudEvents AMQP binding: the payload as one data section, the

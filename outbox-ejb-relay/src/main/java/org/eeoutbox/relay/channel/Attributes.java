@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.jspecify.annotations.NullMarked;
 

@@ -14,9 +14,9 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.Converter;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
+import org.eeoutbox.internal.config.MessagingKeys;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.relay.messaging.MessagingConfig;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.MessagingKeys;
 
 /**
  * A channel's attributes by their names alone, as a connector asks for them: those of the channel, and then those that all

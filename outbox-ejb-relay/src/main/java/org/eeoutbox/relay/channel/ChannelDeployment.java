@@ -20,16 +20,18 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
-import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.DefaultsKey;
 import org.eeoutbox.internal.config.Problems;
-import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.FiredClasses;
 import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.log.LogText;
+import org.eeoutbox.internal.reflect.EventClasses;
+import org.eeoutbox.internal.relay.FormerName;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
@@ -42,11 +44,8 @@ import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.messaging.IgnoredKey;
 import org.eeoutbox.relay.messaging.MessagingDefaults;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.FailureClassifier;
-import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.jspecify.annotations.NullMarked;
 
@@ -57,7 +56,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @SuppressWarnings("NullAway.Init") // Each step sets what the later ones read.
-public class ChannelDeployment implements UnpublishedChannels {
+public class ChannelDeployment implements UnpublishedChannels, FormerName.Source {
 
     // Before the fields, some of which need that API.
     {
@@ -190,6 +189,7 @@ public class ChannelDeployment implements UnpublishedChannels {
         if (problems.isEmpty()) {
             problems.attempt(consumerBeans::requireOnePerChannel);
         }
+        problems.attempt(() -> DefaultsKey.check(facts.config()));
         problems.attempt(() -> new KeyChecks(facts).reportMistakes(plan, connects));
         problems.report().ifPresent(report.problems()::add);
         report.offer(UnpublishedChannels.class, () -> this);
@@ -240,14 +240,8 @@ public class ChannelDeployment implements UnpublishedChannels {
                         PendingLogMessage.of(ConsumerLog.ONLY_CONSUMED, channel).log());
         plan.channels().values().forEach(each -> each.attributes(facts.config()).forEach(defaults::put));
         if (connects) {
-            PendingLogMessage.of(
-                            ConsumerLog.SUMMARY,
-                            new ConfigReader(facts.config())
-                                    .get(Setting.DEFAULTS)
-                                    .number(),
-                            LogText.count(plan.connections(), "connection"))
+            PendingLogMessage.of(ConsumerLog.SUMMARY, LogText.count(plan.connections(), "connection"))
                     .log();
-            DefaultSet.warnIfNotChosen(facts.config());
             direct.open(plan, facts.config(), beans);
         }
         wiring = new ConsumerWiring(plan, facts, consumerBeans, direct);
@@ -255,14 +249,17 @@ public class ChannelDeployment implements UnpublishedChannels {
 
     @Override
     public Set<String> unpublishedChannels(ClassLoader capture) {
-        if (isOfAnotherWar(capture)) {
-            return Set.of();
+        return isOfAnotherWar(capture) ? Set.of() : unrelayed();
+    }
+
+    @Override
+    public List<FormerName> formerNames(ClassLoader store) {
+        if (isOfAnotherWar(store)) {
+            return List.of();
         }
-        Set<String> channels = unrelayed();
-        if (!channels.isEmpty() && !DefaultSet.of(facts.config()).rejectsEventsOfConsumedChannels()) {
-            channels.removeAll(new ChannelPlanner(facts).onlyConsumed(plan));
-        }
-        return channels;
+        return plan.consumers().stream()
+                .flatMap(each -> each.formerNames().stream())
+                .toList();
     }
 
     private Set<String> unrelayed() {

@@ -16,6 +16,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
@@ -25,7 +26,6 @@ import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerPlanner;
 import org.eeoutbox.relay.messaging.KeyAudit;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /** Plans an application's channels from its facts. It changes nothing, and needs no container. Immutable. */
@@ -98,11 +98,6 @@ final class ChannelPlanner {
             toPublish.removeIf(name -> !consumers.hasDestination(name));
         }
         faulty.forEach(toPublish::remove);
-    }
-
-    /** The channels of the event classes that the application receives from a broker and does not publish. */
-    Set<String> onlyConsumed(DeploymentPlan plan) {
-        return consumers.onlyConsumed(plan.consumers());
     }
 
     /** A channel with a destination is relayed even if nothing appears to fire its events, since some may be stored. */
@@ -225,9 +220,7 @@ final class ChannelPlanner {
                 .map(ChannelSettings::deliveryTimeout)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        Map<String, List<String>> former = new TreeMap<>();
-        consumersOf(channels).forEach(plan -> former.putAll(plan.formerChannels()));
-        return RelaySettings.read(config, relayed.keySet(), former, longestDelivery);
+        return RelaySettings.read(config, relayed.keySet(), longestDelivery);
     }
 
     private static Map<String, Outgoing> outgoingOf(Map<String, ChannelPlan> channels) {

@@ -14,8 +14,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 

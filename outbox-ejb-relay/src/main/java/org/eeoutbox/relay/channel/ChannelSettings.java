@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.spi.broker.BoundChannel;
 
 /** One validated channel of the outbox. */

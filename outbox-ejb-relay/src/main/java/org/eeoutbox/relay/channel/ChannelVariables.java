@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SharedKafkaLogin;
 import org.eeoutbox.internal.config.UnsetVariables;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.IncomingChannel;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.MessagingKeys;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds unset variables in the messaging keys that a node uses. The plan may have problems, which such a variable often causes. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.IncomingStatus.State;
@@ -25,7 +25,6 @@ import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.delivery.StreamHolder;
 import org.eeoutbox.relay.delivery.presence.OwnConsumers;
 import org.eeoutbox.relay.engine.WorkerThreads;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -81,10 +80,8 @@ public final class ConsumerWiring {
                 registry(beans).channels(),
                 ApplicationIdentity.of(reader),
                 ApplicationIdentity.configured(reader).isPresent(),
-                DefaultSet.of(facts.config()).parksForOtherNodes(),
                 plan.relayed());
-        var defaults = new DeliveryEngine.Defaults(
-                RelaySettings.source(reader), RelaySettings.workers(reader), plan.relayed(), nodeListLease);
+        var defaults = new DeliveryEngine.Defaults(RelaySettings.source(reader), plan.relayed(), nodeListLease);
         boolean parks =
                 plan.consumers().stream().anyMatch(each -> each.settings().parks());
         Instance<Parking> bean = beans.select(Parking.class);

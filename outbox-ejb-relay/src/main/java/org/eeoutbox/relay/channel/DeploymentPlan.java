@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.IncomingChannel;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -73,7 +73,7 @@ record DeploymentPlan(
         int workers = relay.map(settings -> settings.relay().workers()).orElse(0);
         int total = relayed().isEmpty() ? 0 : workers * relayed().size() + 1;
         for (ConsumerPlan plan : consumers()) {
-            total += plan.connections(workers);
+            total += plan.connections();
         }
         return total;
     }

@@ -61,7 +61,7 @@ record KeyChecks(DeploymentFacts facts) {
             mistakes.addAll(new ChannelVariables(facts, plan).unset().values());
         }
         mistakes.addAll(new ConsumerMistakes(facts.consumers(), facts.config()).in(plan.consumers()));
-        Mistake.report(mistakes, facts.config());
+        Mistake.refuse(mistakes);
     }
 
     /**
@@ -138,7 +138,6 @@ record KeyChecks(DeploymentFacts facts) {
         }
         Set<String> relayed = new TreeSet<>(plan.relayed());
         Set<String> known = new TreeSet<>(relayed);
-        plan.consumers().forEach(each -> each.formerChannels().values().forEach(known::addAll));
         for (Setting setting : Setting.below("outbox.channel.<")) {
             for (ConfigKey key : keys.unread(setting, known)) {
                 if (plan.relay().isPresent() && !key.isVariable()) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.eeoutbox.spi.broker.SendBatch;
+import org.eeoutbox.internal.connector.SendBatch;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns a connector's acks and nacks for a batch into one stage per event. Thread-safe. */

@@ -3,13 +3,10 @@ package org.eeoutbox.relay.channel;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
@@ -66,13 +63,11 @@ public record RelaySettings(
      *
      * @param config where
      * @param channels the channels to serve
-     * @param formerNames the former names of consumers' channels, whose keys apply unless the present name has them
      * @param longestDelivery the longest that the broker's client of any channel goes on trying
      * @return the settings
      * @throws OutboxConfigurationException if a value breaks its rule; names key, value and rule
      */
-    static RelaySettings read(
-            Config config, Set<String> channels, Map<String, List<String>> formerNames, Duration longestDelivery) {
+    static RelaySettings read(Config config, Set<String> channels, Duration longestDelivery) {
         ConfigReader settings = new ConfigReader(config);
         Duration minDelay = settings.get(Setting.RELAY_MIN_DELAY).duration();
         RelayConfig relay = new RelayConfig(
@@ -84,7 +79,7 @@ public record RelaySettings(
                 settings.get(Setting.RELAY_MAX_DELAY).durationFrom(minDelay),
                 workers(settings),
                 RetrySettings.ofApplication(settings),
-                policies(settings, channels, formerNames),
+                policies(settings, channels),
                 !settings.get(Setting.RELAY_BATCH_SIZE).isSet());
         SettingValue idlePoll = settings.get(Setting.RELAY_IDLE_POLL);
         return new RelaySettings(
@@ -117,25 +112,16 @@ public record RelaySettings(
         return limit.is("off") ? Duration.ZERO : limit.duration();
     }
 
-    private static Map<String, RelayConfig.Policy> policies(
-            ConfigReader settings, Set<String> channels, Map<String, List<String>> formerNames) {
+    private static Map<String, RelayConfig.Policy> policies(ConfigReader settings, Set<String> channels) {
         Map<String, RelayConfig.Policy> policies = new TreeMap<>();
         for (String channel : channels) {
-            List<String> names = new ArrayList<>(List.of(channel));
-            names.addAll(formerNames.getOrDefault(channel, List.of()));
-            Function<Setting, String> having = setting -> names.stream()
-                    .filter(name -> settings.get(setting, name).isSet())
-                    .findFirst()
-                    .orElse(channel);
-            SettingValue maxRate =
-                    inherited(settings, Setting.CHANNEL_MAX_RATE, having.apply(Setting.CHANNEL_MAX_RATE));
+            SettingValue maxRate = inherited(settings, Setting.CHANNEL_MAX_RATE, channel);
             RelayConfig.Policy policy = new RelayConfig.Policy(
-                    skips(settings, having.apply(Setting.CHANNEL_ON_QUARANTINE)),
+                    skips(settings, channel),
                     maxRate.is("off") ? 0 : maxRate.number(),
-                    settings.get(Setting.CHANNEL_ROLLOUT, having.apply(Setting.CHANNEL_ROLLOUT))
-                            .number());
+                    settings.get(Setting.CHANNEL_ROLLOUT, channel).number());
             if (!policy.equals(RelayConfig.Policy.DEFAULT)) {
-                names.forEach(name -> policies.put(name, policy));
+                policies.put(channel, policy);
             }
         }
         return policies;

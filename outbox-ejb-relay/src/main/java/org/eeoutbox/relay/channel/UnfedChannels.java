@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.MessagingKeys;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.HostLoaders;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.MessagingKeys;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds what only Reactive Messaging could serve, where it does not. Each check throws with the cause and the fix. */

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.kafka.RegistryClient;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 
 /** Applies a channel's own deserializer to received records, and to their parked copies. Thread-safe. */

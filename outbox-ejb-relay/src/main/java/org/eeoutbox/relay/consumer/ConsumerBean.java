@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
@@ -77,8 +76,7 @@ record ConsumerBean(
      * Binds a consumer method to its bean. An EJB, or a bean that hides its class with {@code @Typed}, is called
      * through one of its bean types that has the method.
      */
-    static ConsumerBean of(
-            ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb, DefaultSet defaults) {
+    static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
         ConsumerSignature signature = consumer.signature();
         Optional<Map.Entry<Type, Method>> view = !ejb && bean.getTypes().contains(consumer.beanClass())
                 ? Optional.of(Map.entry(consumer.beanClass(), signature.method()))
@@ -92,7 +90,7 @@ record ConsumerBean(
         Traits traits = new Traits(
                 consumer.name(),
                 consumer.idempotentName().isPresent(),
-                consumer.acksManually(defaults),
+                consumer.acksManually(),
                 signature.hasFaultTolerance("Fallback"),
                 consumer.needsTransaction());
         Type type = view.map(Map.Entry::getKey).orElse(Object.class);

@@ -14,14 +14,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.payload.PayloadFormats;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -47,7 +46,7 @@ public final class ConsumerBeans {
                         throw method.problem(
                                 "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
                     }
-                    add(ConsumerBean.of(method, selector, bean, ejb, DefaultSet.of(config)), of(plan.channel()));
+                    add(ConsumerBean.of(method, selector, bean, ejb), of(plan.channel()));
                 }
             });
         }

@@ -78,11 +78,6 @@ public final class ConsumerChannel {
         return plan.settings();
     }
 
-    /** Returns the settings' concurrency, or else {@code localDefault} for a local channel, and 1 for a broker's. */
-    public int concurrency(int localDefault) {
-        return plan.concurrency(localDefault);
-    }
-
     /** Whether the relay delivers this channel's events in process, without a broker. */
     public boolean isLocal() {
         return plan.source() == ConsumerPlan.Source.LOCAL;

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.ApplicationLoader;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.EventClasses;
 
 /** Collects an application's {@code @Incoming} methods and event classes. Thread-safe. */
 public final class ConsumerDiscovery {

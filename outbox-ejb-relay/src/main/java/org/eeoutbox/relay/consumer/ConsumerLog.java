@@ -105,7 +105,7 @@ public enum ConsumerLog implements LogMessage {
     SKIPPED_FOR_RELEASE(
             368,
             Level.WARNING,
-            "The consumer '%3$s' misses event %1$s of channel '%2$s', since only another release of this application knows %4$s. To keep such events, both releases need 'outbox.defaults=5', 'outbox.consumer.%2$s.on-failure=park' and schema version 10."),
+            "The consumer '%3$s' misses event %1$s of channel '%2$s', since only another release of this application knows %4$s. To keep such events, both releases need 'outbox.consumer.%2$s.on-failure=park'."),
     METHOD_GONE(
             369,
             Level.WARNING,
@@ -145,10 +145,7 @@ public enum ConsumerLog implements LogMessage {
             "The JVM keeps dying while the consumer '%s' (%s) processes event %s of channel '%s', also when that call runs alone. %s."),
     SLOW_CALL_FAILED(
             394, Level.WARNING, "The consumer '%s' (%s) has failed in a slow call for event %s of channel '%s'. %s"),
-    SUMMARY(
-            395,
-            Level.INFO,
-            "Using outbox.defaults=%s. Allow %s in the pool for the relay and the consumers, besides the application's own."),
+    SUMMARY(395, Level.INFO, "Allow %s in the pool for the relay and the consumers, besides the application's own."),
     PARKS_WITHOUT_RELAY(
             396,
             Level.WARNING,
@@ -190,14 +187,6 @@ public enum ConsumerLog implements LogMessage {
             380,
             Level.WARNING,
             "Channel '%s' retries a failing event in place although 'outbox.consumer.on-failure' is 'park', since %s. If that is intended, set 'outbox.consumer.%1$s.on-failure' to 'retry'."),
-    TAKES_OVER(
-            383,
-            Level.INFO,
-            "The consumer '%s' of channel '%s' takes over the events that are parked under its former name, '%s'."),
-    FORMER_NAME_IN_USE(
-            384,
-            Level.INFO,
-            "The consumer '%s' of channel '%s' leaves the events that are parked under its former name, '%s', to the deployment that has that name. It takes them over 30 minutes after that has stopped."),
     NEVER_FIRED(
             385,
             Level.WARNING,

@@ -8,7 +8,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.reflect.Types;
@@ -82,18 +80,6 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return idempotentName().orElseGet(beanClass()::getSimpleName);
     }
 
-    /** The sorted names that one of a channel's consumers had up to release 5, apart from those that the channel still has. */
-    static List<String> formerNames(String consumer, Collection<ConsumerMethod> ofChannel) {
-        return ofChannel.stream()
-                .filter(each -> each.consumerName().equals(consumer))
-                .flatMap(each -> each.signature.formerName().stream())
-                .filter(former ->
-                        ofChannel.stream().noneMatch(each -> each.consumerName().equals(former)))
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
     Parameter payload() {
         return payloads().get(0);
     }
@@ -112,10 +98,10 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
      * Whether the method must ack its {@code Message} itself. An {@code @Idempotent} method never has to, since its
      * commit counts as the ack.
      */
-    boolean acksManually(DefaultSet defaults) {
+    boolean acksManually() {
         return takesMessage()
                 && idempotentName().isEmpty()
-                && signature().acknowledgment().map("MANUAL"::equals).orElseGet(defaults::acksMessagesManually);
+                && signature().acknowledgment().map("MANUAL"::equals).orElse(true);
     }
 
     /** Whether the container lets only one thread at a time into the bean, which is the default for a singleton EJB. */

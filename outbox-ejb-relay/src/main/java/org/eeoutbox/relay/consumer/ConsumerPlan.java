@@ -3,8 +3,9 @@ package org.eeoutbox.relay.consumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.eeoutbox.internal.consumer.Parking;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.eeoutbox.internal.relay.FormerName;
 
 /**
  * The event source, settings and methods of one channel's typed consumers. Immutable.
@@ -33,33 +34,25 @@ public record ConsumerPlan(
         return settings.channel();
     }
 
-    /**
-     * Maps each consumer's parking channel to the parking channels of its former names. Empty unless the channel parks.
-     */
-    public Map<String, List<String>> formerChannels() {
-        Map<String, List<String>> channels = new TreeMap<>();
-        for (ConsumerMethod method : methods.keySet()) {
-            List<String> former = ConsumerMethod.formerNames(method.consumerName(), methods.keySet()).stream()
-                    .map(name -> Parking.channel(channel(), name))
-                    .toList();
-            if (settings.parks() && !former.isEmpty()) {
-                channels.put(Parking.channel(channel(), method.consumerName()), former);
-            }
+    /** Lists the consumers' former names, apart from those that the channel still has. Empty unless the channel parks. */
+    public List<FormerName> formerNames() {
+        if (!settings.parks()) {
+            return List.of();
         }
-        return channels;
-    }
-
-    /** The settings' concurrency, or else the given default on a local channel, and one on a broker's. */
-    int concurrency(int localDefault) {
-        return settings.concurrency().orElse(source == Source.LOCAL ? localDefault : 1);
+        Set<String> present =
+                methods.keySet().stream().map(ConsumerMethod::consumerName).collect(Collectors.toSet());
+        return methods.keySet().stream()
+                .map(each -> new FormerName(channel(), each.signature().formerName(), each.consumerName(), each.name()))
+                .filter(each -> !present.contains(each.former()))
+                .toList();
     }
 
     /**
      * Returns how many database connections the channel's calls can need at once. A diverted consumer's calls run in
      * addition to the channel's concurrency.
      */
-    public int connections(int localConcurrency) {
-        int concurrency = concurrency(localConcurrency);
+    public int connections() {
+        int concurrency = settings.callsAtOnce();
         int consumers = (int) methods.keySet().stream()
                 .map(ConsumerMethod::consumerName)
                 .distinct()

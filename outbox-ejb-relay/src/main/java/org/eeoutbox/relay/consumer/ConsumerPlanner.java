@@ -20,18 +20,18 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Quantities;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.ConsumerPlan.Source;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.MessagingKeys;
-import org.eeoutbox.spi.RelayMode;
 
 /**
  * Decides whether the outbox calls a channel's {@code @Incoming} methods, and where their events come from. Immutable.
@@ -328,7 +328,7 @@ public final class ConsumerPlanner {
     /** Throws if a consumer group, queue or subscription has a derived or a shared name, and the configuration forbids that. */
     public void checkNames(List<ConsumerPlan> plans) {
         new DerivedNames(facts, config).check(plans);
-        Mistake.report(SharedGroups.among(plans), config);
+        Mistake.refuse(SharedGroups.among(plans));
     }
 
     /** Returns the messages to log at startup: where each channel's events come from, and any warnings. */

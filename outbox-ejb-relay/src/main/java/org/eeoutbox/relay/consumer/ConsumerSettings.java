@@ -13,7 +13,7 @@ import org.eeoutbox.relay.EventNames;
 /**
  * The keys {@code outbox.consumer.<channel>.*} of one channel, or else the general ones, read and checked once.
  *
- * @param concurrency empty if it is not set, and the set of defaults has none for this channel
+ * @param concurrency empty if it is not set on a broker's channel that neither parks nor has batches, and so must not read ahead
  * @param timeout empty if calls may take any time
  * @param timeoutKey the key that has set the timeout, for messages
  */
@@ -61,7 +61,7 @@ public record ConsumerSettings(
         int batchSize = value(config, Setting.CONSUMER_BATCH_SIZE, channel).number();
         // The default must not make a broker's channel read ahead, which changes its order and its connector's
         // settings.
-        boolean hasDefault = !concurrency.text().isEmpty() && (local || onFailure == OnFailure.PARK || batchSize > 1);
+        boolean hasDefault = local || onFailure == OnFailure.PARK || batchSize > 1;
         return new ConsumerSettings(
                 channel,
                 value(config, Setting.CONSUMER_UNKNOWN_TYPES, channel)
@@ -114,12 +114,17 @@ public record ConsumerSettings(
 
     /** Whether a broker's channel receives further events before the current one is acked. */
     public boolean readsAhead() {
-        return concurrency.isPresent() || parks() || batchSize > 1;
+        return concurrency.isPresent();
+    }
+
+    /** How many calls the channel makes at once, apart from those on spare threads. */
+    public int callsAtOnce() {
+        return concurrency.orElse(1);
     }
 
     /** How many events a broker's channel processes at once. */
     public int eventsAtOnce() {
-        return concurrency.orElse(1) * batchSize;
+        return callsAtOnce() * batchSize;
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKeys;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
 
 /**
  * Lists the event classes and consumer groups that must stay stable across deployments, for the test kit's contract

@@ -14,8 +14,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 import org.jspecify.annotations.Nullable;
 

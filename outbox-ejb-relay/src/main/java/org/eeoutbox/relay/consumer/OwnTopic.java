@@ -13,14 +13,13 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.payload.Subtypes;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 
 /**
@@ -52,8 +51,7 @@ public final class OwnTopic {
                 new ConfigReader(declarations.config()).get(Setting.SOURCE).text();
         this.applies = plan.source() == ConsumerPlan.Source.LOOPBACK
                 && (policy == UnknownTypes.AUTO || policy == UnknownTypes.KEEP);
-        this.keeps =
-                plan.settings().parks() && DefaultSet.of(declarations.config()).keepsEventsOfOtherReleases();
+        this.keeps = plan.settings().parks();
         this.support = support;
         for (Class<?> each : declarations.facts().eventClasses()) {
             family(each.getAnnotation(Outboxed.class).type()).add(each);

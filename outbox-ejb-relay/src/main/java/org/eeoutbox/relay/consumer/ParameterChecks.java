@@ -18,9 +18,9 @@ import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** Checks at deployment that the classes which consumers take can be read. Not changed after {@link #report}. */
@@ -138,7 +138,7 @@ final class ParameterChecks {
                 Level.WARNING,
                 "OUTBOX-108 {0}",
                 "A consumer of channel '" + channel + "' may not get its events as they were sent. " + warning));
-        refused.attempt(() -> Mistake.report(mistakes(config), config));
+        refused.attempt(() -> Mistake.refuse(mistakes(config)));
         refused.throwIfAny();
     }
 

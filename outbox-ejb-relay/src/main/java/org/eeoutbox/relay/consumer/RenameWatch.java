@@ -19,8 +19,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 
 /**

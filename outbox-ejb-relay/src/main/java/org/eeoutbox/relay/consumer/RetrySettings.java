@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -21,13 +20,12 @@ import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.RetryPolicy.Rule;
 import org.eeoutbox.relay.engine.RelayConfig;
-import org.eeoutbox.spi.ApplicationLoader;
 
 /**
  * Reads and validates the retry settings. A consumer's settings fall back to its channel's, and those to the
@@ -71,13 +69,12 @@ public final class RetrySettings {
     /** Returns the attempts and delays of a consumer for which no {@code outbox.consumer.*} key is set. */
     private RelayConfig.Retry defaultAttempts(boolean retriesInDatabase) {
         RelayConfig.Retry application = ofApplication(reader);
-        SettingValue ofConsumers = reader.get(Setting.CONSUMER_ATTEMPTS_MAX, Setting.ALL_CHANNELS);
-        if (!retriesInDatabase
-                || reader.get(Setting.ATTEMPTS_MAX).isSet()
-                || ofConsumers.text().isEmpty()) {
+        if (!retriesInDatabase || reader.get(Setting.ATTEMPTS_MAX).isSet()) {
             return application;
         }
-        return new RelayConfig.Retry(ofConsumers.number(), application.minDelay(), application.maxDelay());
+        int attempts =
+                reader.get(Setting.CONSUMER_ATTEMPTS_MAX, Setting.ALL_CHANNELS).number();
+        return new RelayConfig.Retry(attempts, application.minDelay(), application.maxDelay());
     }
 
     private RelayConfig.Retry attempts(String scope, RelayConfig.Retry fallback) {
@@ -104,7 +101,6 @@ public final class RetrySettings {
             if (OF_ONE_CONSUMER.contains(setting)) {
                 for (ConsumerMethod method : plan.methods().keySet()) {
                     scopes.add(scope(plan.channel(), method.consumerName()));
-                    method.signature().formerName().ifPresent(name -> scopes.add(scope(plan.channel(), name)));
                 }
             }
         }
@@ -115,15 +111,13 @@ public final class RetrySettings {
      * Reads the policies of a channel's consumers.
      *
      * @param retriesInDatabase false if a failed message stays unacked in a broker. It then blocks its channel, and a redelivery resets
-     *     its count, so it does not get the day of attempts that {@code outbox.defaults=3} gives
+     *     its count, so it does not get the default 400 attempts, which take about a day
      */
     RetryPolicies read(String channel, boolean retriesInDatabase) {
         List<ConsumerMethod> methods = facts.methodsOf(channel);
         Set<String> names =
                 methods.stream().map(ConsumerMethod::consumerName).collect(Collectors.toCollection(TreeSet::new));
-        Set<String> known = new TreeSet<>(names);
-        methods.forEach(each -> each.signature().formerName().ifPresent(known::add));
-        requireKnownConsumers(channel, names, known);
+        requireKnownConsumers(channel, names);
         // In an EAR, a module may see classes that the outbox's own class loader does not.
         List<ClassLoader> loaders = Stream.concat(
                         methods.stream().map(each -> each.beanClass().getClassLoader()),
@@ -133,37 +127,20 @@ public final class RetrySettings {
         RetryPolicy shared = policy(channel, general, loaders);
         Map<String, RetryPolicy> consumers = new TreeMap<>();
         for (String name : names) {
-            String own = scope(channel, name);
-            RetryPolicy policy = shared;
-            for (String former : ConsumerMethod.formerNames(name, methods)) {
-                policy = policy(
-                        scope(channel, former),
-                        policy,
-                        loaders,
-                        list -> reader.text(list.key(own)).isPresent());
-            }
-            consumers.put(name, policy(own, policy, loaders));
+            consumers.put(name, policy(scope(channel, name), shared, loaders));
         }
         return new RetryPolicies(shared, Map.copyOf(consumers));
     }
 
+    /** Reads one scope's retry policy on top of a fallback. The exception lists of different scopes add up. */
     private RetryPolicy policy(String scope, RetryPolicy fallback, List<ClassLoader> loaders) {
-        return policy(scope, fallback, loaders, list -> false);
-    }
-
-    /**
-     * Reads one scope's retry policy on top of a fallback. The exception lists of different scopes add up, but a
-     * consumer's own list replaces the one under its former name.
-     */
-    private RetryPolicy policy(
-            String scope, RetryPolicy fallback, List<ClassLoader> loaders, Predicate<Setting> replaced) {
         String permanent = Setting.CONSUMER_PERMANENT_FAILURES.key(scope);
         String retryAfter = Setting.CONSUMER_RETRY_AFTER.key(scope);
         List<Rule> rules = new ArrayList<>();
-        for (String name : entries(Setting.CONSUMER_PERMANENT_FAILURES, scope, replaced)) {
+        for (String name : entries(Setting.CONSUMER_PERMANENT_FAILURES, scope)) {
             rules.add(new Rule(exception(permanent, name, loaders), Optional.empty()));
         }
-        for (String entry : entries(Setting.CONSUMER_RETRY_AFTER, scope, replaced)) {
+        for (String entry : entries(Setting.CONSUMER_RETRY_AFTER, scope)) {
             rules.add(waitRule(retryAfter, entry, loaders));
         }
         Set<Class<?>> seen = new HashSet<>();
@@ -183,10 +160,7 @@ public final class RetrySettings {
                 IsolationSettings.read(reader, scope, fallback.isolation()));
     }
 
-    private List<String> entries(Setting setting, String scope, Predicate<Setting> replaced) {
-        if (replaced.test(setting)) {
-            return List.of();
-        }
+    private List<String> entries(Setting setting, String scope) {
         return reader.text(setting.key(scope)).stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(String::strip)
@@ -237,14 +211,14 @@ public final class RetrySettings {
      * Throws if a key names a consumer that the channel does not have. An environment variable only gets a warning,
      * since it does not show where the channel's name ends.
      */
-    private void requireKnownConsumers(String channel, Collection<String> names, Collection<String> known) {
+    private void requireKnownConsumers(String channel, Collection<String> names) {
         for (Setting setting : OF_ONE_CONSUMER) {
             for (ConfigKey key : keys.unread(setting, facts.channels())) {
                 String scope = setting.nameIn(key.text()).orElse("");
                 String name = scope.substring(Math.min(scope.length(), channel.length() + 1));
                 // Two mistakes are caught: a known consumer after '.' instead of '@', and an unknown consumer after
                 // '@'.
-                if (scope.equals(known.contains(name) ? channel + '.' + name : scope(channel, name))) {
+                if (scope.equals(names.contains(name) ? channel + '.' + name : scope(channel, name))) {
                     throw new OutboxConfigurationException("'" + key.text() + "' names no consumer of the channel '"
                             + channel
                             + "', which has " + names + ". A consumer's name is the value of its @Idempotent, or else"

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 
 /** Finds consumers that name the wrong channel, or share a name. */

@@ -56,7 +56,6 @@ final class SharedGroups {
                 "Give one of them its own group, as with '"
                         + second.subscription().orElseThrow().properties().prefix()
                         + "group.id', or put all their consumers on one channel.",
-                "because they read different clusters, set 'bootstrap.servers' on each channel",
-                5);
+                "because they read different clusters, set 'bootstrap.servers' on each channel");
     }
 }

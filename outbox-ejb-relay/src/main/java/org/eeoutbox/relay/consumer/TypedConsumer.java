@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eeoutbox.EventMetadata;
@@ -60,17 +59,6 @@ public final class TypedConsumer {
 
     public String name() {
         return name;
-    }
-
-    /** Returns the other names under which releases up to 5 have parked this consumer's events. */
-    public List<String> formerNames() {
-        return ConsumerMethod.formerNames(
-                name, channel.methods().map(ConsumerBean::consumer).toList());
-    }
-
-    /** Whether this consumer has a method with the given name, in the form that {@link #methodFor} returns. */
-    public boolean hasMethod(String method) {
-        return methodNames().contains(method);
     }
 
     /** Returns the names of this consumer's methods, in the form that {@link #methodFor} returns. */
@@ -229,11 +217,6 @@ public final class TypedConsumer {
     /** Whether the inbox has an event's key. */
     public boolean hasProcessed(EventMetadata event, TenantScope tenant) {
         return tenant.call(() -> inbox.hasProcessed(event, channel.name(), name));
-    }
-
-    /** Returns the highest sequence that this consumer's inbox has recorded for an event's aggregate. */
-    public OptionalLong lastSequence(EventMetadata event, TenantScope tenant) {
-        return tenant.call(() -> inbox.lastSequence(event, channel.name(), name));
     }
 
     /** Whether this consumer has {@code order=reject}, so that an event waits for a missing predecessor. */

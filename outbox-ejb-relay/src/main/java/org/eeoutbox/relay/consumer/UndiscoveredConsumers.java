@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 
 /**

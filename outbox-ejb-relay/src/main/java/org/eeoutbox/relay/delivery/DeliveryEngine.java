@@ -70,11 +70,10 @@ public final class DeliveryEngine {
      * The relay's settings that the delivery engine needs.
      *
      * @param source the CloudEvents source of local events
-     * @param localConcurrency the default concurrency of a local channel, up to set 4
      * @param relayed the channels that the relay has in its plan
      * @param nodeListLease for how long a node relies on its list of the other nodes
      */
-    public record Defaults(String source, int localConcurrency, Set<String> relayed, Duration nodeListLease) {}
+    public record Defaults(String source, Set<String> relayed, Duration nodeListLease) {}
 
     private static final Duration ROLLBACK_TIME = Duration.ofSeconds(2);
 
@@ -94,7 +93,7 @@ public final class DeliveryEngine {
     private final StoppedConsumers stopped = new StoppedConsumers();
     private final Pauses pauses;
     private final HeartbeatPoll poll;
-    private final int localConcurrency;
+
     private final Heartbeat heartbeat;
     private volatile boolean started;
     private volatile boolean stopping;
@@ -116,7 +115,7 @@ public final class DeliveryEngine {
         this.registry = registry;
         this.routes = new Routes(registry, parking, false, nanoClock);
         this.local = new LocalChannels(routes, defaults);
-        this.localConcurrency = defaults.localConcurrency();
+
         this.threads = threads;
         this.clock = nanoClock;
         Supplier<NodeDirectory> directory = registry::nodes;
@@ -135,7 +134,7 @@ public final class DeliveryEngine {
         PoolReserve pool =
                 new PoolReserve(new PoolMeter(registry.support()::holdConnection, threads.retrying()), nanoClock);
         for (ConsumerChannel channel : registry.channels()) {
-            CallLimits limits = limitsOf(channel, defaults);
+            CallLimits limits = limitsOf(channel);
             var admission = new CallAdmission(limits, pool, nanoClock);
             var events =
                     new ChannelDeliveries(channel, routes, classifier, observers, local::parked, admission, nanoClock);
@@ -152,11 +151,12 @@ public final class DeliveryEngine {
                 .nameOf(call.event());
     }
 
-    private static CallLimits limitsOf(ConsumerChannel channel, Defaults defaults) {
+    private static CallLimits limitsOf(ConsumerChannel channel) {
         ConsumerSettings settings = channel.settings();
-        int concurrency = channel.concurrency(defaults.localConcurrency());
+
         boolean diverts = settings.diverts(channel.consumers().size());
-        return new CallLimits(concurrency, settings.spareThreads(), settings.slowAfter(), settings.parks(), diverts);
+        return new CallLimits(
+                settings.callsAtOnce(), settings.spareThreads(), settings.slowAfter(), settings.parks(), diverts);
     }
 
     private void add(ChannelDeliveries events, CallLimits limits) {
@@ -186,7 +186,7 @@ public final class DeliveryEngine {
         for (ConsumerChannel each : registry.channels()) {
             loads.put(
                     each.name(),
-                    new ChannelLoad(each.concurrency(localConcurrency), maxRates.applyAsInt(each.name()), clock));
+                    new ChannelLoad(each.settings().callsAtOnce(), maxRates.applyAsInt(each.name()), clock));
         }
         ConsumerReports reports = new ConsumerReports(deliveries, schedulers, subscribers, loads, clock);
         observe(reports);
@@ -220,19 +220,6 @@ public final class DeliveryEngine {
                 .toList();
         pausing.forEach(ChannelSubscriber::prepareForPause);
         pausing.forEach(subscriber -> subscriber.awaitCommit(deadline));
-    }
-
-    /** Returns the parking channels that the consumers had under their former names. */
-    public Set<String> formerChannels() {
-        return local.former().names();
-    }
-
-    /**
-     * Takes over the parking channels of the consumers' former names, unless another deployment still uses a name. May
-     * block on the database.
-     */
-    public void refreshFormerChannels() {
-        local.former().refresh(routes.defaultStore());
     }
 
     /** Adds an observer of all calls, such as metrics. The observer's exceptions are ignored. */

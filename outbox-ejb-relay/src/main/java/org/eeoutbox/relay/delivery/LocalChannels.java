@@ -49,16 +49,11 @@ final class LocalChannels {
     private final List<ServedConsumer> served = new ArrayList<>();
     private final Map<ServedConsumer, Set<String>> types = new HashMap<>();
     private final Map<ServedConsumer, Set<String>> namesWithoutInbox = new HashMap<>();
-    private final FormerChannels former = new FormerChannels();
     private volatile boolean onlyCopies;
 
     LocalChannels(Routes routes, DeliveryEngine.Defaults defaults) {
         this.routes = routes;
         this.defaults = defaults;
-    }
-
-    FormerChannels former() {
-        return former;
     }
 
     void add(ChannelDeliveries events, Scheduler scheduler, StoreGate gate, boolean diverts) {
@@ -74,9 +69,6 @@ final class LocalChannels {
                     () -> StoppedConsumers.describe(diverts ? List.of() : events.recipients()));
             destinations.put(channel, new LocalDestination(channel, scheduler, gate, consumers, routes.defaultStore()));
         }
-        former.add(events, defaults)
-                .forEach((name, consumers) -> destinations.put(
-                        name, new LocalDestination(name, scheduler, gate, consumers, routes.defaultStore())));
         for (Recipient consumer : events.recipients()) {
             String own = Parking.channel(channel, consumer.name());
             // A consumer that does not park still needs a parking channel for requests to reprocess, unless an ordinary
@@ -135,7 +127,6 @@ final class LocalChannels {
                 List.copyOf(served),
                 Map.copyOf(types),
                 Map.copyOf(namesWithoutInbox),
-                former.names(),
                 row -> Optional.ofNullable(local.get(row.event().channel())).flatMap(own -> own.whyKept(row)));
     }
 

@@ -5,7 +5,12 @@ import jakarta.enterprise.inject.Instance;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.connector.IncomingChannels;
+import org.eeoutbox.internal.consumer.InboxCounts;
+import org.eeoutbox.internal.host.ApplicationLoader;
+import org.eeoutbox.internal.relay.ExternalReader;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.relay.channel.ChannelDeployment;
@@ -19,15 +24,10 @@ import org.eeoutbox.relay.metrics.Meters;
 import org.eeoutbox.relay.node.Host;
 import org.eeoutbox.relay.node.NodeParts;
 import org.eeoutbox.relay.tracing.Spans;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.spi.ExternalReader;
 import org.eeoutbox.spi.FailureClassifier;
-import org.eeoutbox.spi.Housekeeping;
-import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.Rejections;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds a node's parts among the application's beans, in any CDI container. Thread-safe. */

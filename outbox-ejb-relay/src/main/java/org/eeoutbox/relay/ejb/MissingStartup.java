@@ -19,8 +19,8 @@ import java.util.Comparator;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

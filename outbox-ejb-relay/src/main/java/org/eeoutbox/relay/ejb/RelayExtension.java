@@ -15,14 +15,14 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.Problems;
+import org.eeoutbox.internal.config.RelayMode;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.LibertyDeployment;
 import org.eeoutbox.internal.host.Packaging;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.RelayMode;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -18,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * @param consumers those that have a channel of their own, for parked events and requests to reprocess
  * @param types the event types that each of them takes, unless it takes any
  * @param namesWithoutInbox the other names that each of them would have without {@code @Idempotent}
- * @param formerChannels those of the consumers' former names; they are polled, but neither registered nor offered
  * @param whyKept tells why this relay must leave an event where it is, if it must; may block
  */
 @NullMarked
@@ -27,16 +26,15 @@ public record Destinations(
         List<ServedConsumer> consumers,
         Map<ServedConsumer, Set<String>> types,
         Map<ServedConsumer, Set<String>> namesWithoutInbox,
-        Set<String> formerChannels,
         Function<Claimed, Optional<Kept>> whyKept) {
 
-    /** Destinations whose consumers have no former names. */
+    /** Destinations whose consumers would have no other names without {@code @Idempotent}. */
     public Destinations(
             Function<String, Destination> byChannel,
             List<ServedConsumer> consumers,
             Map<ServedConsumer, Set<String>> types,
             Function<Claimed, Optional<Kept>> whyKept) {
-        this(byChannel, consumers, types, Map.of(), Set.of(), whyKept);
+        this(byChannel, consumers, types, Map.of(), whyKept);
     }
 
     /** Destinations whose consumers may take any type. */
@@ -75,7 +73,6 @@ public record Destinations(
                 consumers,
                 types,
                 namesWithoutInbox,
-                formerChannels,
                 event -> first.apply(event).or(() -> whyKept.apply(event)));
     }
 }

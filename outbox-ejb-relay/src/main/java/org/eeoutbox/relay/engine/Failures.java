@@ -107,7 +107,7 @@ final class Failures {
                 kind(nack.cause()),
                 error,
                 hopeless ? Optional.empty() : retryAfter,
-                holds(claimed.event()) && !(nack.cause() instanceof OvertakenException));
+                holds(claimed.event()));
     }
 
     /** An event that has failed so often through no fault of its own, but in the way of others. */

@@ -101,7 +101,7 @@ public final class Relay {
             Set<String> channels, Destinations destinations, RelayConfig config) {
         Map<String, SharedChannel> shared = new LinkedHashMap<>();
         Stream.concat(
-                        Stream.concat(channels.stream(), destinations.formerChannels().stream()),
+                        channels.stream(),
                         destinations.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
                 .forEach(name ->
                         shared.put(name, new SharedChannel(config.policy(name).maxRate())));
@@ -139,7 +139,7 @@ public final class Relay {
                     posts.add(new Post(new Worker(channel, context, runtime, demand)));
                 }
             } else {
-                // Only an operator's request or a former name's copy comes here. A heartbeat starts the thread, unless
+                // Only an operator's request comes here. A heartbeat starts the thread, unless
                 // somebody is told sooner.
                 posts.add(new Post(new Worker(channel, context, runtime, demand == null ? () -> {} : demand)));
             }

@@ -7,6 +7,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.connector.TcpProbe;
 import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -15,7 +16,6 @@ import org.eeoutbox.spi.broker.ChannelAttributes;
 import org.eeoutbox.spi.broker.CloudEventAttributes;
 import org.eeoutbox.spi.broker.ConnectorControl;
 import org.eeoutbox.spi.broker.DestinationTemplate;
-import org.eeoutbox.spi.broker.TcpProbe;
 
 /**
  * Makes Kafka records in the binary mode of the CloudEvents Kafka binding: the payload as it is, the attributes as

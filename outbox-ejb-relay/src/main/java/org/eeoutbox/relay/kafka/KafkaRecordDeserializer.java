@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.utils.Utils;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.spi.broker.RecordDeserializer;
 import org.jspecify.annotations.NullMarked;
 

@@ -3,7 +3,7 @@ package org.eeoutbox.relay.kafka;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.spi.PayloadFormat;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.spi.broker.ConsumerBinding.Settings;
 import org.jspecify.annotations.NullMarked;
 

@@ -23,11 +23,11 @@ import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Spelling;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.KnownAttributes;
 

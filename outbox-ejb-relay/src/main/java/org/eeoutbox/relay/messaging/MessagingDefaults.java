@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ChannelProperties;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 
 /**
  * Makes Reactive Messaging create its channels from a {@link MessagingConfig}. Each CDI extension that has defaults owns

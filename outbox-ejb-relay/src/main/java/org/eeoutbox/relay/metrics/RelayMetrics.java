@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.relay.CapturedEvents.Captured;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.StackTrace;
-import org.eeoutbox.spi.CapturedEvents.Captured;
 import org.eeoutbox.spi.Rejections;
 import org.eeoutbox.spi.ShardId;
 

@@ -8,7 +8,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxException;
+import org.eeoutbox.internal.config.RelayMode;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.relay.CommittedEvents;
+import org.eeoutbox.internal.relay.ExternalReader;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.internal.tenant.Stores;
@@ -22,10 +26,6 @@ import org.eeoutbox.relay.delivery.DeliveryEngine;
 import org.eeoutbox.relay.health.NodeStatus;
 import org.eeoutbox.relay.stores.StoreRunner;
 import org.eeoutbox.relay.stores.StoreRuntime;
-import org.eeoutbox.spi.ExternalReader;
-import org.eeoutbox.spi.Housekeeping;
-import org.eeoutbox.spi.InboxCounts;
-import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.Tenants;
 
 /**

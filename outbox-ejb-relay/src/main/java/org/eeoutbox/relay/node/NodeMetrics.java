@@ -9,7 +9,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.cdc.LogStanding;
 import org.eeoutbox.relay.delivery.DeliveryEngine;
@@ -24,8 +26,6 @@ import org.eeoutbox.relay.metrics.Metric;
 import org.eeoutbox.relay.metrics.RelayMetrics;
 import org.eeoutbox.relay.stores.StoreRelay.Figures;
 import org.eeoutbox.relay.stores.StoreRunner;
-import org.eeoutbox.spi.CapturedEvents;
-import org.eeoutbox.spi.InboxCounts;
 
 /** Registers all metrics of a node with the server's backend. Thread-safe. */
 final class NodeMetrics {

@@ -115,7 +115,6 @@ final class Publishing {
         delivery.map(DeliveryEngine::consumers)
                 .orElse(Map.of())
                 .forEach((channel, all) -> all.forEach(name -> names.add(Parking.channel(channel, name))));
-        delivery.ifPresent(engine -> names.addAll(engine.formerChannels()));
         names.removeAll(plan.channels());
         return names;
     }
@@ -207,7 +206,6 @@ final class Publishing {
         vitals.beat(() -> {
             if (!pace.isFailing()) {
                 beforePoll.run();
-                delivery.ifPresent(DeliveryEngine::refreshFormerChannels);
             }
             stores.tick(pace.isDue());
             plan.channels().forEach(channel -> plan.bound(channel).ifPresent(Publishing::heartbeat));

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.spi.Housekeeping;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.jspecify.annotations.NullMarked;
 
 /** Lets a stopping node wait for the retention of all its stores, which calls the application's archives. Thread-safe. */

@@ -26,8 +26,7 @@ record StoredFailures(List<ConsumerPlan> plans, BacklogView backlog, StoreRunner
         String channel = plan.channel();
         String own = Parking.channel(channel, consumer);
         boolean local = plan.source() == ConsumerPlan.Source.LOCAL;
-        if (hasEvents(own)
-                || plan.formerChannels().getOrDefault(own, List.of()).stream().anyMatch(this::hasEvents)) {
+        if (hasEvents(own)) {
             return false;
         }
         if (!plan.settings().parks()) {

@@ -4,7 +4,7 @@ import java.lang.annotation.Annotation;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.spi.ApplicationLoader;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.spi.broker.KnownAttributes;
 
 /** Reads the attributes that one of SmallRye's connectors declares with {@code @ConnectorAttribute}. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.engine.AdaptiveThrottle;
 import org.eeoutbox.relay.engine.BacklogPacer;
@@ -24,7 +25,6 @@ import org.eeoutbox.relay.metrics.BacklogFeedback;
 import org.eeoutbox.relay.metrics.BacklogView;
 import org.eeoutbox.spi.Backlog;
 import org.eeoutbox.spi.Backlog.Standing;
-import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.OutboxStore;
 import org.jspecify.annotations.Nullable;
 

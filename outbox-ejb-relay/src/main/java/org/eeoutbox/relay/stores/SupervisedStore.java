@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.internal.relay.StoreStatus;
 import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.internal.tenant.Store;
 import org.eeoutbox.relay.RelayLog;
-import org.eeoutbox.spi.CapturedEvents;
 
 /**
  * One listed store on this node: its relay, its polls and its retention. The supervisor's thread starts all of them, and

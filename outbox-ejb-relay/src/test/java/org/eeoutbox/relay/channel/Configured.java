@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
-import org.eeoutbox.spi.KnownKeys;
+import org.eeoutbox.internal.config.KnownKeys;
 import org.eeoutbox.spi.broker.BoundChannel;
 
 /** Configurations for tests. */

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.relay.StoreStatus.State;
-import org.eeoutbox.spi.Housekeeping;
 import org.junit.jupiter.api.Test;
 
 /** What listed stores cost while they are idle, and how they get back to work. */

@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.delivery.TestLog;
 import org.eeoutbox.relay.ejb.BeanParts;
-import org.eeoutbox.spi.Housekeeping;
 import org.junit.jupiter.api.Test;
 
 class NodeTest {

@@ -4,23 +4,18 @@ import java.lang.reflect.Member;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.capture.metadata.Members;
 import org.eeoutbox.jpa.capture.metadata.TextMember;
 
 /** Reads the member of an event that holds the aggregate's id: one marked {@link AggregateId}, or a configured one. */
 final class AggregateIdAccessor {
 
-    private static final System.Logger LOG = Log.named("org.eeoutbox.capture");
-
     private final TextMember member;
     private final boolean allowsZero;
     private final String howToAllowZero;
-    private final AtomicBoolean warnedOfZero = new AtomicBoolean();
 
     private AggregateIdAccessor(TextMember member) {
         this(
@@ -81,26 +76,16 @@ final class AggregateIdAccessor {
         return member.read(event, "the aggregate id");
     }
 
-    /** Refuses an integer 0, or warns of it once: it is what an entity has before the database generates its id. */
-    void checkAssigned(String id, Class<?> eventClass, boolean refuses) {
+    /** Refuses an integer 0, which is what an entity has before the database generates its id. */
+    void checkAssigned(String id, Class<?> eventClass) {
         if (allowsZero || !id.equals("0")) {
             return;
         }
         String fix =
                 "If the database generates the id, call em.flush() after em.persist(), before you create the event."
                         + " If 0 is a real id, " + howToAllowZero + ".";
-        if (refuses) {
-            throw new OutboxMessageException(
-                    "An event of the class " + eventClass.getName() + " has the aggregate id 0. " + fix);
-        }
-        if (!warnedOfZero.getAndSet(true)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "OUTBOX-105 An event of the class {0} has the aggregate id 0, and is published with it. {1} This is"
-                            + " logged once for each event type.",
-                    eventClass.getName(),
-                    fix);
-        }
+        throw new OutboxMessageException(
+                "An event of the class " + eventClass.getName() + " has the aggregate id 0. " + fix);
     }
 
     /** The text form of an id that is given without an event, as a value object or as its content. */

@@ -140,10 +140,6 @@ public class Cancellations implements OutboxSchedule {
             throw e;
         } catch (RuntimeException e) {
             // Some events may be deleted, and after a deadlock the database has undone the transaction's earlier work.
-            // From set 5 on, the guard fails the commit instead, which the caller cannot overlook.
-            if (!deployment.defaults().commitsOnlyWithEvents()) {
-                registry.setRollbackOnly();
-            }
             String message = "The transaction is rolled back: the event " + type + " could not be cancelled"
                     + SqlErrors.cause(e).map(SqlErrors::describe).orElse(". See the cause.")
                     + (DatabaseErrors.advisesRetry(e) ? " Retry the whole transaction." : "");

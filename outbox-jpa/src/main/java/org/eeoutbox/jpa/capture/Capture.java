@@ -24,11 +24,12 @@ import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.internal.relay.CommittedEvents;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.EventRow;
@@ -42,9 +43,7 @@ import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore.Scope;
 import org.eeoutbox.jpa.wiring.stores.JdbcStore;
-import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.HeaderProvider;
-import org.eeoutbox.spi.MessagingKeys;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
@@ -96,9 +95,7 @@ public class Capture implements Outbox {
     @Inject
     private CaptureDeployment deployment;
 
-    private final Set<String> overtakenTypes = ConcurrentHashMap.newKeySet();
     private final Set<String> repeatingConsumers = ConcurrentHashMap.newKeySet();
-    private DefaultSet defaults;
     private CommitGuard guard;
 
     private TransactionSynchronizationRegistry registry;
@@ -113,8 +110,7 @@ public class Capture implements Outbox {
     void choose() {
         registry = host.registry();
         em = host.entityManager();
-        defaults = deployment.defaults();
-        guard = new CommitGuard(registry, defaults.commitsOnlyWithEvents());
+        guard = new CommitGuard(registry);
         Component.TRANSACTIONS.check(registry.getClass());
         // The application's view, since a tenant resolver may keep checkUnit from reaching the provider.
         Component.PROVIDER.check(Capture.class);
@@ -180,7 +176,7 @@ public class Capture implements Outbox {
         if (guard.isActive()) {
             int place = registry.getResource(KEY) instanceof TransactionCapture capture ? capture.nextPlace() : 0;
             guard.open(new FireCall(event, type.type(), place, PendingEvent.newId(), Instant.now()));
-        } else if (defaults.commitsOnlyWithEvents()) {
+        } else {
             try {
                 requireTransaction(type.type());
             } catch (OutboxException e) {
@@ -207,7 +203,7 @@ public class Capture implements Outbox {
             requireTransaction(type.type());
             classSettings.checkAtFire(type);
             OutboxMessage message = payloads.message(type, event);
-            type.idAccessor().checkAssigned(message.aggregateId(), event.getClass(), defaults.refusesZeroIds());
+            type.idAccessor().checkAssigned(message.aggregateId(), event.getClass());
             add(message, call);
             CurrentDelivery.consumerOf(event).ifPresent(consumer -> warnIfConsumedAgain(consumer, type));
         } catch (Throwable e) {
@@ -245,9 +241,6 @@ public class Capture implements Outbox {
 
     private void refused(String type, Throwable thrown) {
         if (thrown instanceof OutboxException refusal) {
-            if (!defaults.commitsOnlyWithEvents()) {
-                rollBackIfSwallowed();
-            }
             refusedEvents.add(refusal);
         }
         guard.refused("the event " + type + " was rejected", thrown);
@@ -287,7 +280,7 @@ public class Capture implements Outbox {
         }
     }
 
-    private UUID add(OutboxMessage given, @Nullable FireCall call) {
+    private UUID add(OutboxMessage given, @Nullable FireCall reserved) {
         Scope scope = stores.get(() -> "The event " + given.type() + " was fired");
         OutboxMessage message = QualifiedId.qualify(scope.tenant(), headerProviders.addTo(given));
         SizeLimit.check(message, config.maxPayloadBytes());
@@ -297,7 +290,7 @@ public class Capture implements Outbox {
                     + message.type() + ". Add it to outbox.channels and configure "
                     + MessagingKeys.channel(channel) + "*; the channels are " + config.channels() + ".");
         }
-        FireCall reserved = defaults.commitsOnlyWithEvents() ? call : null;
+
         PendingEvent event = reserved == null
                 ? PendingEvent.of(message, channel, config.shards(), trace)
                 : PendingEvent.of(message, channel, config.shards(), trace, reserved.id(), reserved.time());
@@ -306,25 +299,9 @@ public class Capture implements Outbox {
             TransactionTenant.of(registry).check(em, tenant, () -> "The event " + given.type() + " was fired");
             requireOneStore((Scope) registry.getResource(Scope.class), scope);
         });
-        if (call != null && reserved == null) {
-            warnIfOvertaken(capture, event, call);
-        }
         capture.add(event, reserved == null ? capture.nextPlace() : reserved.place());
         fired.add(channel, message);
         return event.id();
-    }
-
-    private void warnIfOvertaken(TransactionCapture capture, PendingEvent event, FireCall call) {
-        if (event.message().ordered()
-                && capture.hasOrderedSince(call.place(), event.aggregate())
-                && overtakenTypes.add(call.type())) {
-            CaptureDeployment.LOG.log(
-                    System.Logger.Level.WARNING,
-                    "OUTBOX-107 An observer of the event {0} has fired another event of the same aggregate, which"
-                            + " consumers get first. Set outbox.defaults=5, or give the observer @Priority(3000). This"
-                            + " is logged once for each event type.",
-                    call.type());
-        }
     }
 
     private TransactionCapture current(Scope scope) {

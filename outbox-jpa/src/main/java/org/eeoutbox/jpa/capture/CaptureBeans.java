@@ -16,7 +16,9 @@ import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
@@ -28,10 +30,8 @@ import org.eeoutbox.jpa.wiring.stores.JdbcStores;
 import org.eeoutbox.jpa.wiring.stores.ParkingFactory;
 import org.eeoutbox.jpa.wiring.stores.StoreSettings;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadProtector;
 import org.eeoutbox.spi.PayloadSerializer;
-import org.eeoutbox.spi.RelayMode;
 
 /** Makes capture's own parts into beans, and checks the event classes when the application starts. */
 @ApplicationScoped

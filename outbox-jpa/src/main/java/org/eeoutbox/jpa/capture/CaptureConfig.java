@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
@@ -51,8 +50,7 @@ record CaptureConfig(
                         reader.get(Setting.RETENTION).duration(),
                         reader.get(Setting.AUDIT_RETENTION).duration(),
                         reader.get(Setting.INBOX_RETENTION).duration(),
-                        counters.is("") || counters.is("off") ? Optional.empty() : Optional.of(counters.duration()),
-                        DefaultSet.of(config).startsCounterExpiryLate()),
+                        counters.is("off") ? Optional.empty() : Optional.of(counters.duration())),
                 tables(config),
                 reader.get(Setting.CAPTURE).choice(EntityCapture.Mode.class, "'entity' or 'sql'"));
     }

@@ -23,21 +23,21 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.internal.config.DefaultSet;
+import org.eeoutbox.internal.config.DefaultsKey;
+import org.eeoutbox.internal.config.KnownKeys;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.UnsetVariables;
 import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.jpa.retention.ReaderSettings;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.KnownKeys;
 import org.eeoutbox.spi.MappedEvent;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,6 @@ public class CaptureDeployment {
     private final PayloadBeans payloadBeans = new PayloadBeans(CaptureDeployment.class);
     private final RefusedEvents refusedEvents = new RefusedEvents();
     private final ObservedTypes observed = new ObservedTypes();
-    private @Nullable DefaultSet defaults;
     private Config config;
     private DeploymentReport report;
     private UnmarkedEvents unmarked;
@@ -99,18 +98,6 @@ public class CaptureDeployment {
         observed.add(rawType, insideFire);
     }
 
-    /** Whether the host calls {@link #fired} after the application's observers, rather than at the default priority. */
-    public boolean capturesLast() {
-        return defaults().commitsOnlyWithEvents();
-    }
-
-    DefaultSet defaults() {
-        if (defaults == null) {
-            defaults = DefaultSet.of(ConfigProvider.getConfig(ApplicationLoader.of(CaptureDeployment.class)));
-        }
-        return defaults;
-    }
-
     /** Reads the classes, the configuration and the outbox's persistence unit, and adds what is wrong to the report. */
     public void check(Supplier<PersistenceUnit> unit, DeploymentReport report) {
         this.report = report;
@@ -118,8 +105,9 @@ public class CaptureDeployment {
         ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
         config = ConfigProvider.getConfig(loader);
         KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
+        problems.attempt(() -> DefaultsKey.check(config));
         problems.attempt(
-                () -> Mistake.report(new UnsetVariables(config).inSettings().values(), config));
+                () -> Mistake.refuse(new UnsetVariables(config).inSettings().values()));
         for (Class<?> eventClass : eventClasses) {
             problems.attempt(() -> types.add(EventType.of(eventClass, config)));
         }
@@ -135,11 +123,10 @@ public class CaptureDeployment {
         if (allMapped) {
             eventTypes = new EventTypes(types, config);
             problems.attempt(() -> {
-                defaults = DefaultSet.of(config);
                 unmarked = new UnmarkedEvents(used, types, observed, config);
                 unmarked.checkAtStart();
             });
-            problems.attempt(() -> used.qualified.checkAtStart(types, config));
+            problems.attempt(() -> used.qualified.checkAtStart(types));
         }
         report.offer(ReadChecks.class, JsonbPayloadSerializer::reader);
         report.addPreview(() -> previewClasses(loader, config));
@@ -189,16 +176,12 @@ public class CaptureDeployment {
         try {
             type = eventTypes.of(event).orElse(null);
         } catch (OutboxException e) {
-            if (capturesLast() && ours.getAsBoolean()) {
+            if (ours.getAsBoolean()) {
                 throw refused(event.getClass().getName(), e);
             }
             return;
         }
-        // Sets 1 to 4 only warn, for which they must not wait for the start or fail.
-        if (type != null
-                && observed.isObservedInsideFire(event.getClass())
-                && (capturesLast() || capture != null)
-                && ours.getAsBoolean()) {
+        if (type != null && observed.isObservedInsideFire(event.getClass()) && ours.getAsBoolean()) {
             capture(type).open(event, type);
         }
     }
@@ -206,9 +189,7 @@ public class CaptureDeployment {
     /** Notes what an observer has thrown, as the cause of the commit's failure. Never throws, since that would hide it. */
     public void observerFailed(Object event, Throwable thrown) {
         try {
-            if (capturesLast()) {
-                eventTypes.of(event).ifPresent(type -> capture(type).observerFailed(event, type, thrown));
-            }
+            eventTypes.of(event).ifPresent(type -> capture(type).observerFailed(event, type, thrown));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not record the exception of an observer.", e);
         }
@@ -233,7 +214,7 @@ public class CaptureDeployment {
         try {
             unmarked.checkAtFire(event.getClass(), ours);
             Optional<EventType> found = eventTypes.of(event).filter(type -> ours.getAsBoolean());
-            found.ifPresent(type -> used.qualified.checkAtFire(event.getClass(), type, qualifiers, config));
+            found.ifPresent(type -> used.qualified.checkAtFire(event.getClass(), type, qualifiers));
             return found;
         } catch (OutboxException e) {
             if (!ours.getAsBoolean()) {
@@ -250,7 +231,7 @@ public class CaptureDeployment {
         if (ready != null) {
             ready.guard().refused(what, refusal);
         } else {
-            registryOfThread().ifPresent(registry -> new CommitGuard(registry, capturesLast()).refused(what, refusal));
+            registryOfThread().ifPresent(registry -> new CommitGuard(registry).refused(what, refusal));
         }
         return refusedEvents.add(refusal);
     }

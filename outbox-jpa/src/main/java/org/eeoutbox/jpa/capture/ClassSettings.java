@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -76,7 +76,7 @@ final class ClassSettings {
                 injection,
                 "The channel '" + channel + "' has no connector: set '" + MessagingKeys.channel(channel)
                         + "connector', such as outbox-kafka, or add an @Incoming consumer for local delivery.")));
-        problems.attempt(() -> Mistake.report(mistakes, config));
+        problems.attempt(() -> Mistake.refuse(mistakes));
         problems.throwIfAny();
     }
 

@@ -6,8 +6,6 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxPayloadException;
@@ -15,8 +13,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a transaction from committing after {@code fire}, {@code append} or {@code cancel} has thrown, or with sets 1 to 4 warns that
- * it has committed. Thread-safe.
+ * Keeps a transaction from committing after {@code fire}, {@code append} or {@code cancel} has thrown.
+ * Thread-safe.
  *
  * <p>The commit fails in a synchronization. After {@code setRollbackOnly}, a container would roll back and let the method return
  * normally. Only a transaction with a failure or with an observed event gets that synchronization.
@@ -24,16 +22,10 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CommitGuard {
 
-    /** The types of appended messages may be computed. */
-    private static final int MAX_WARNINGS = 1000;
-
     private final TransactionSynchronizationRegistry registry;
-    private final boolean failsCommits;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    CommitGuard(TransactionSynchronizationRegistry registry, boolean failsCommits) {
+    CommitGuard(TransactionSynchronizationRegistry registry) {
         this.registry = registry;
-        this.failsCommits = failsCommits;
     }
 
     /** Throws now what the commit of the thread's transaction would throw. */
@@ -115,7 +107,7 @@ final class CommitGuard {
             registry.putResource(Calls.class, calls);
         } catch (RuntimeException e) {
             CaptureDeployment.LOG.log(System.Logger.Level.DEBUG, "Could not register with the transaction.", e);
-            if (failsCommits && isActive()) {
+            if (isActive()) {
                 registry.setRollbackOnly();
             }
         }
@@ -143,7 +135,7 @@ final class CommitGuard {
 
         private void check() {
             Failure failure = failure();
-            if (failure != null && failsCommits) {
+            if (failure != null) {
                 String message = "The transaction is rolled back, because " + failure.what()
                         + ". Data commits only with its events, even if you catch the exception."
                         + " To answer the caller with an error of your own, catch the exception outside the transaction."
@@ -160,16 +152,6 @@ final class CommitGuard {
         }
 
         @Override
-        public void afterCompletion(int status) {
-            Failure failure = status == Status.STATUS_COMMITTED ? failure() : null;
-            if (failure != null && warned.size() < MAX_WARNINGS && warned.add(failure.what())) {
-                CaptureDeployment.LOG.log(
-                        System.Logger.Level.WARNING,
-                        "OUTBOX-106 A transaction has committed although {0}, so its data and its events disagree. Let"
-                                + " the exception propagate, or set outbox.defaults=5, which fails such a commit. This is"
-                                + " logged once for each event type.",
-                        failure.what());
-            }
-        }
+        public void afterCompletion(int status) {}
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
  * Finds the event type of an object: of its class, or of the nearest class or interface above it. A marked class that

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.payload.JsonbPayloadWriter;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
-import org.eeoutbox.spi.Utf8;
 
 /** JSON by JSON-B, in UTF-8: what JSON-B shows of a class by default, and the components of a record. */
 public final class JsonbPayloadSerializer implements PayloadSerializer, InspectedSerializer {

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.NullMarked;
 
 /** The types that an application's observers take. Qualifiers are ignored, so an answer of true means "possibly". Thread-safe. */

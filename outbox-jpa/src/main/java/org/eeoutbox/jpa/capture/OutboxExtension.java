@@ -16,12 +16,11 @@ import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.WithAnnotations;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.jpa.wiring.MissingRelay;
-import org.eeoutbox.spi.ApplicationLoader;
 
 /**
  * Feeds a {@link CaptureDeployment} from CDI's events, and observes the application's. What is wrong with a class,
@@ -63,17 +62,9 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         Class<?> type = Types.raw(observer.getObservedType());
         boolean insideFire = !observer.isAsync() && observer.getTransactionPhase() == TransactionPhase.IN_PROGRESS;
         addObserver(type.getName(), insideFire);
-        // An extension's observers are announced before the configuration is known.
-        if (insideFire && !Extension.class.isAssignableFrom(bean) && enclosesObserversOf(type)) {
-            found.setObserverMethod(enclosed.enclose(observer, this::observerFailed));
-        }
-    }
 
-    private boolean enclosesObserversOf(Class<?> type) {
-        try {
-            return ObservedTypes.isEnclosed(type.getName()) && capturesLast();
-        } catch (OutboxConfigurationException reportedByTheCheck) {
-            return false;
+        if (insideFire && !Extension.class.isAssignableFrom(bean) && ObservedTypes.isEnclosed(type.getName())) {
+            found.setObserverMethod(enclosed.enclose(observer, this::observerFailed));
         }
     }
 
@@ -84,7 +75,7 @@ public class OutboxExtension extends CaptureDeployment implements Extension {
         if (report.problems().isEmpty()) {
             discovery.addObserverMethod(new EventObserver(
                     false, EnclosedObservers.FIRST, event -> beforeObservers(event.getEvent(), () -> isOurs(event))));
-            observe(discovery, false, capturesLast() ? EnclosedObservers.LAST : ObserverMethod.DEFAULT_PRIORITY);
+            observe(discovery, false, EnclosedObservers.LAST);
             observe(discovery, true, ObserverMethod.DEFAULT_PRIORITY);
             missingRelay
                     .warning(

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,15 +32,15 @@ import org.jspecify.annotations.NullMarked;
  * injected {@code Event} has the consumer's qualifier, and another has different ones.
  *
  * <p>The application is only warned where it may rely on getting all events: if no event seems to have a qualifier at all, or if
- * only {@code Default} or a repeated qualifier in a declaration shows the mistake, since such programs deploy on set 5.
+ * only {@code Default} or a repeated qualifier in a declaration shows the mistake.
  *
  * <p>{@code Named} may merely name a parameter, so it counts only if an event of the consumer's class is injected or fired with one.
  */
 @NullMarked
 final class QualifiedConsumers {
 
-    private static final int REFUSED_FROM = 5;
-    private static final int NEVER_REFUSED = Integer.MAX_VALUE;
+    /** A mistake, and whether it is refused or only logged. */
+    private record Finding(Mistake mistake, boolean refused) {}
 
     /** One qualifier of a consumer's parameter. */
     private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier, boolean refuses) {
@@ -132,8 +132,8 @@ final class QualifiedConsumers {
         }
     }
 
-    void checkAtStart(List<EventType> types, Config config) {
-        List<Mistake> mistakes = new ArrayList<>();
+    void checkAtStart(List<EventType> types) {
+        List<Finding> findings = new ArrayList<>();
         for (Requirement each : requirements) {
             List<Injection> qualified = injections.stream()
                     .filter(injection -> !injection.qualifiers().all().isEmpty())
@@ -141,31 +141,45 @@ final class QualifiedConsumers {
                             .anyMatch(type -> type.eventClass().isAssignableFrom(injection.eventClass())
                                     && each.concerns(injection.eventClass(), type)))
                     .toList();
-            mistakeAmong(qualified, each).ifPresent(mistakes::add);
+            mistakeAmong(qualified, each).ifPresent(findings::add);
         }
-        Mistake.report(mistakes, config);
-        logged.addAll(mistakes);
+        report(findings);
     }
 
-    private static Optional<Mistake> mistakeAmong(List<Injection> qualified, Requirement requirement) {
+    private void report(List<Finding> findings) {
+        List<Mistake> refused = new ArrayList<>();
+        for (Finding each : findings) {
+            if (each.refused()) {
+                refused.add(each.mistake());
+            } else if (logged.add(each.mistake())) {
+                Log.named("org.eeoutbox.config")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "OUTBOX-115 " + each.mistake().message());
+            }
+        }
+        Mistake.refuse(refused);
+    }
+
+    private static Optional<Finding> mistakeAmong(List<Injection> qualified, Requirement requirement) {
         List<Injection> excluded = qualified.stream()
                 .filter(each -> !requirement.isMetBy(each.qualifiers().all()))
                 .toList();
         if (requirement.refuses() && isInjected(requirement, qualified)) {
             for (Injection each : excluded) {
                 if (!each.qualifiers().direct().isEmpty()) {
-                    return Optional.of(mistake(requirement, each.eventClass(), REFUSED_FROM));
+                    return Optional.of(new Finding(mistake(requirement, each.eventClass()), true));
                 }
             }
         }
         // Code can add a qualifier that an injection lacks, but cannot remove one that Default excludes.
         return excluded.size() < qualified.size() || requirement.qualifier() instanceof Default
-                ? excluded.stream().findFirst().map(each -> mistake(requirement, each.eventClass(), NEVER_REFUSED))
+                ? excluded.stream().findFirst().map(each -> new Finding(mistake(requirement, each.eventClass()), false))
                 : Optional.empty();
     }
 
     /** Warns once for each consumer and class, or throws each time. */
-    void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> annotations, Config config) {
+    void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> annotations) {
         for (Requirement each : requirements) {
             if (!each.concerns(fired, type)) {
                 continue;
@@ -176,11 +190,7 @@ final class QualifiedConsumers {
             }
             if (!each.isMetBy(qualifiers.all()) && !onlyNamesItsParameter(each)) {
                 boolean selects = !qualifiers.direct().isEmpty() || isInjected(each, injections);
-                Mistake mistake = mistake(each, fired, each.refuses() && selects ? REFUSED_FROM : NEVER_REFUSED);
-                if (!logged.contains(mistake)) {
-                    Mistake.report(List.of(mistake), config);
-                    logged.add(mistake);
-                }
+                report(List.of(new Finding(mistake(each, fired), each.refuses() && selects)));
             }
         }
     }
@@ -207,14 +217,13 @@ final class QualifiedConsumers {
                                 Objects.deepEquals(Reflection.member(one, name), Reflection.member(other, name)));
     }
 
-    private static Mistake mistake(Requirement unmet, Class<?> fired, int refusedFrom) {
+    private static Mistake mistake(Requirement unmet, Class<?> fired) {
         return new Mistake(
                 "The consumer " + unmet.method() + " has the qualifier " + unmet.qualifier() + ", but "
                         + fired.getName()
                         + (unmet.qualifier() instanceof Default ? " is fired with another" : " is fired without it")
                         + ". Qualifiers are not stored, so the consumer would get those events too.",
                 "Declare one event class for each fact, and remove the qualifier.",
-                "and the consumer should get all events of that class, only remove its qualifier",
-                refusedFrom);
+                "and the consumer should get all events of that class, only remove its qualifier");
     }
 }

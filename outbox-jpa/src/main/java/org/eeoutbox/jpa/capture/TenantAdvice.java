@@ -5,12 +5,12 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.provider.JpaProvider;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxTransactionRequiredException;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.jpa.provider.JpaProvider;
 import org.eeoutbox.jpa.provider.TransactionSql;
-import org.eeoutbox.spi.CapturedEvents;
 import org.eeoutbox.spi.ShardId;
 
 /**
@@ -96,13 +96,6 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         events.add(index, event);
         places.add(index, place);
         nextPlace++;
-    }
-
-    /** Whether an ordered event of an aggregate was added since {@link #nextPlace} returned a place. */
-    boolean hasOrderedSince(int place, Aggregate aggregate) {
-        return events.subList(indexOf(place), events.size()).stream()
-                .anyMatch(
-                        event -> event.message().ordered() && event.aggregate().equals(aggregate));
     }
 
     private int indexOf(int place) {

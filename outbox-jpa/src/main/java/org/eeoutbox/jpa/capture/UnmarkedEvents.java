@@ -10,13 +10,13 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.host.FiredClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.capture.UsedClasses.PayloadClass;
-import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -66,10 +66,10 @@ final class UnmarkedEvents {
                 mistakes.add(mistake(uses.get(0)));
             }
         });
-        Mistake.report(mistakes, config);
+        Mistake.refuse(mistakes);
     }
 
-    /** Reports a class that is fired in another way, such as through an {@code Event<Object>}. Warns once, or throws each time. */
+    /** Refuses a class that is fired in another way, such as through an {@code Event<Object>}. */
     void checkAtFire(Class<?> type, BooleanSupplier ours) {
         List<PayloadClass> uses = views.get(type);
         if (uses == null || !ours.getAsBoolean()) {
@@ -77,7 +77,7 @@ final class UnmarkedEvents {
         }
         boolean forwarded = CurrentDelivery.exists() && observed.isObserved(type);
         if (!forwarded) {
-            Mistake.report(List.of(mistake(uses.get(0))), config);
+            Mistake.refuse(List.of(mistake(uses.get(0))));
         }
         views.remove(type);
     }
@@ -116,7 +116,6 @@ final class UnmarkedEvents {
                         + "' as that class.",
                 "Mark it @Outboxed, with channel = \"" + use.channel() + "\".",
                 "because it is a view of other events, mark it @ConsumedEvent or list it in '"
-                        + Setting.NEVER_FIRED.key() + "'",
-                5);
+                        + Setting.NEVER_FIRED.key() + "'");
     }
 }

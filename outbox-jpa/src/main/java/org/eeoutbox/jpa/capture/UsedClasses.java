@@ -14,8 +14,8 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.FiredClasses;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 
 /** The event classes that an application fires, consumes or maps, as opposed to the rest of a shared jar. Thread-safe. */

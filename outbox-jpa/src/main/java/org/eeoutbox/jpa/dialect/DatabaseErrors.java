@@ -8,8 +8,8 @@ import java.sql.SQLTransientConnectionException;
 import java.util.List;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

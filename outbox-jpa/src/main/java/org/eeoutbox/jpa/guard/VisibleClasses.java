@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.EventClasses;
 
 /** Looks up names as a class of the platform or a supertype sees them, or else as the application does. Initialises none. */
 record VisibleClasses(Class<?> origin, ClassLoader application) {

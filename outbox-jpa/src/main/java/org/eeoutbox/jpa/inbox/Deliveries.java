@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
-import org.eeoutbox.spi.InboxCounts;
 
 /** Counts deliveries, and logs those that an operator may want to know of. Safe for use by several threads. */
 final class Deliveries implements InboxCounts, InboxOnlyConsumer.Source {

@@ -12,12 +12,12 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.EventId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.jpa.inbox.transport.CloudEventReader;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.GenericReader;
 import org.eeoutbox.jpa.inbox.transport.HeaderReader;
-import org.eeoutbox.spi.MessagingKeys;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks at deployment that a channel's connector passes an event id to a consumer method. */

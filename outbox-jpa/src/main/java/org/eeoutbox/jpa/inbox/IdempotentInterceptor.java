@@ -20,6 +20,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.CallOutcome;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
@@ -28,7 +29,6 @@ import org.eeoutbox.jpa.inbox.transaction.OwnTransaction;
 import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
 import org.eeoutbox.jpa.inbox.transaction.TransactionPropagation;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
-import org.eeoutbox.spi.InboxCounts.Kind;
 
 /**
  * Calls a method through the inbox. Comes after the interceptors of MicroProfile Fault Tolerance (4010 and following),

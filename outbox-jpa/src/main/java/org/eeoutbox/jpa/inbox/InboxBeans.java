@@ -22,7 +22,7 @@ public class InboxBeans {
     @Produces
     @Singleton
     static InboxSettings settings(InboxDeployment deployment) {
-        return new InboxSettings(deployment.config(), deployment.formerNames());
+        return new InboxSettings(deployment.config());
     }
 
     @Produces

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -21,7 +20,9 @@ import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.payload.JsonText;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
 import org.eeoutbox.jpa.capture.FiredTypes;
@@ -34,8 +35,6 @@ import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.payload.RenameSearch;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -123,14 +122,6 @@ public class InboxConsumerSupport implements ConsumerSupport {
                 .filter(received ->
                         inboxAfterRelease().hasProcessed(received, event, consumer, inbox.scope(consumer, channel)))
                 .isPresent();
-    }
-
-    @Override
-    public OptionalLong lastSequence(EventMetadata event, String channel, String consumer) {
-        return identify(event)
-                .map(received ->
-                        inboxAfterRelease().lastSequence(received, event, consumer, inbox.scope(consumer, channel)))
-                .orElse(OptionalLong.empty());
     }
 
     @Override

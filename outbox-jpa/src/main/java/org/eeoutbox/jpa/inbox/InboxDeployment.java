@@ -27,8 +27,8 @@ import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.host.ApplicationLoader;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -167,8 +167,7 @@ public class InboxDeployment {
                 InboxSettings settings = new InboxSettings(config);
                 problems.attempt(
                         ordered.isPresent() ? () -> settings.order(consumer) : () -> settings.onAbort(consumer));
-                if (!consumers().contains(consumer)
-                        && formerNames().values().stream().noneMatch(names -> names.contains(consumer))) {
+                if (!consumers().contains(consumer)) {
                     InboxLog.warn("The key '" + key + "' names no consumer of an @Idempotent method (there are "
                             + consumers() + "); it has an effect only on calls of Inbox.process with that name.");
                 }
@@ -222,20 +221,6 @@ public class InboxDeployment {
         Map<String, Caller> callers = new HashMap<>();
         methods.forEach(method -> callers.putIfAbsent(method.consumer(), method.caller()));
         return callers;
-    }
-
-    /** Maps each consumer to the names that it had up to release 5, except names that any consumer still uses. */
-    Map<String, Set<String>> formerNames() {
-        Collection<String> current = consumers();
-        Map<String, Set<String>> names = new HashMap<>();
-        for (ConsumerSignature method : signatures()) {
-            method.formerName()
-                    .filter(former -> !current.contains(former))
-                    .ifPresent(former -> names.computeIfAbsent(
-                                    method.idempotentName().orElseThrow(), any -> new TreeSet<>())
-                            .add(former));
-        }
-        return names;
     }
 
     /** Returns all {@code @Idempotent} methods, whether the outbox, a connector or the application calls them. */

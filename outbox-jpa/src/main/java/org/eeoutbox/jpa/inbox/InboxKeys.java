@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * Decides under which keys an event is stored.
  *
  * <p>A UUID that is unique only within its source gets a key that includes the source. The bare UUID is stored as a key
- * too, because older releases use only that key, and old and new nodes must not both process the event. A marker row
+ * too, because stored rows may have only that key, and release 13 writes and reads it. A marker row
  * records that duplicates of this UUID are detected by the per-source keys. A bare key without a marker has an unknown
  * source, and matches every source.
  *

@@ -2,9 +2,7 @@ package org.eeoutbox.jpa.inbox;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
@@ -16,26 +14,11 @@ import org.eeoutbox.internal.consumer.CurrentDelivery;
 final class InboxSettings {
 
     private final Config config;
-    private final Map<String, Set<String>> formerNames;
     private final Map<String, OrderPolicy> orders = new ConcurrentHashMap<>();
     private final Map<String, Optional<AbortPolicy>> aborts = new ConcurrentHashMap<>();
 
     InboxSettings(Config config) {
-        this(config, Map.of());
-    }
-
-    /** A key with one of a consumer's former names applies if the consumer lacks that key. */
-    InboxSettings(Config config, Map<String, Set<String>> formerNames) {
         this.config = config;
-        this.formerNames = formerNames;
-    }
-
-    private String nameIn(Setting setting, String consumer) {
-        ConfigReader reader = new ConfigReader(config);
-        return Stream.concat(Stream.of(consumer), formerNames.getOrDefault(consumer, Set.of()).stream())
-                .filter(name -> reader.text(setting.key(name)).isPresent())
-                .findFirst()
-                .orElse(consumer);
     }
 
     /**
@@ -44,7 +27,7 @@ final class InboxSettings {
      * @throws OutboxConfigurationException if the value is none of those allowed
      */
     OrderPolicy order(String consumer) {
-        return orders.computeIfAbsent(consumer, name -> OrderPolicy.of(config, nameIn(Setting.INBOX_ORDER, name)));
+        return orders.computeIfAbsent(consumer, name -> OrderPolicy.of(config, name));
     }
 
     /**
@@ -56,7 +39,7 @@ final class InboxSettings {
     AbortPolicy onAbort(String consumer) {
         return aborts.computeIfAbsent(consumer, name -> {
                     ConfigReader reader = new ConfigReader(config);
-                    String key = abortKey(nameIn(Setting.INBOX_ABORTED_TRANSACTION, name));
+                    String key = abortKey(name);
                     return reader.text(key).map(set -> AbortPolicy.read(reader, key));
                 })
                 .or(CurrentDelivery::abortPolicy)

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.jpa.inbox.transport.Carriers;
@@ -26,7 +27,6 @@ import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.KafkaReader;
 import org.eeoutbox.jpa.inbox.transport.StructuredEvent;
 import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
-import org.eeoutbox.spi.EventClasses;
 
 /**
  * A message of Reactive Messaging. Only this class names its types, which an application without messaging lacks.

@@ -18,18 +18,16 @@ import org.jspecify.annotations.NullMarked;
  * separate scope are a stored format, and must stay compatible.
  *
  * <p>A separate scope stores the shared key, a marker and a key of its own, as {@link InboxKeys} does for a source.
- * Release 6 knows only the shared key. So an event that release 6 has stored is a duplicate in every scope, and an
- * event that any scope has stored is a duplicate for release 6.
+ * Rows from release 6 and earlier have only the shared key, and are duplicates in every scope.
  *
- * <p>Release 6 may run before, beside and after this one, and neither may see a gap where the other has received an
- * event. So an aggregate has up to four sequences:
+ * <p>A scope must not see a gap where an event was stored without a scope. So an aggregate has up to four sequences:
  *
  * <ul>
  *   <li>The scope's own sequence.
- *   <li>The shared sequence, which release 6 uses and every scope advances too.
- *   <li>The shared sequence's value when a scope last wrote it. If the shared sequence is higher now, release 6 has
- *       advanced it.
- *   <li>The floor, which is the last value that release 6 was found to have set. No scope waits for an event at or
+ *   <li>The shared sequence, which every scope advances too.
+ *   <li>The shared sequence's value when a scope last wrote it. If the shared sequence is higher now, an event
+ *       without a scope has advanced it.
+ *   <li>The floor, which is the last value that such an event was found to have set. No scope waits for an event at or
  *       below the floor.
  * </ul>
  *
@@ -101,7 +99,7 @@ record ScopedInbox(InboxTable table, KeyScope scope) {
         return isHigher(floor, own) ? OptionalLong.of(Math.min(floor.getAsLong(), position.sequence() - 1)) : own;
     }
 
-    /** Reads the aggregate's highest sequence that was received in this scope or by a node of release 6. */
+    /** Reads the aggregate's highest sequence that was received in this scope or without a scope. */
     OptionalLong last(Position position) {
         OptionalLong shared = table.last(position);
         if (!scope.separate() || isHigher(shared, table.last(in(LEFT_AT, position)))) {

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
 import org.eeoutbox.jpa.inbox.EventTenants.Origin;
 import org.eeoutbox.jpa.inbox.tenant.TenantHook;
 import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
-import org.eeoutbox.spi.InboxCounts.Kind;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,6 @@ import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.eeoutbox.EventMetadata;
@@ -21,6 +20,7 @@ import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
 import org.eeoutbox.internal.consumer.CallerStatementException;
 import org.eeoutbox.internal.consumer.CurrentDelivery;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.inbox.batch.InboxBatch;
@@ -37,7 +37,6 @@ import org.eeoutbox.jpa.server.payara.PayaraEnlistment;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
-import org.eeoutbox.spi.InboxCounts.Kind;
 import org.eeoutbox.spi.OutboxStore.Outcome;
 
 /** The inbox of an application that has a persistence unit with the outbox. */
@@ -165,16 +164,6 @@ public class TransactionalInbox implements Inbox {
             registry.setRollbackOnly();
             return arrival.isDuplicate();
         });
-    }
-
-    /** The highest sequence that has come of an event's aggregate. */
-    OptionalLong lastSequence(ReceivedEvent event, EventMetadata metadata, String consumer, KeyScope scope) {
-        TenantRecipient recipient = TenantRecipient.current(stores, consumer).of(metadata);
-        return recipient
-                .position(event)
-                .map(position -> ownTransaction.call(() ->
-                        table(recipient, consumer, scope, InboxBatch.current()).last(position)))
-                .orElse(OptionalLong.empty());
     }
 
     /** Whether the persistence unit gives the current tenant a working connection. */

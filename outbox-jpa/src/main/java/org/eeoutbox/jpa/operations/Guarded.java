@@ -1,11 +1,14 @@
 package org.eeoutbox.jpa.operations;
 
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.tenant.Stores;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /** Gives the operations and the views their {@link Access}. */
@@ -28,6 +31,22 @@ abstract class Guarded {
 
     Access access() {
         return given.orElseGet(() -> new StoreAccess(stores, context, Optional.empty()));
+    }
+
+    List<String> storeNames() {
+        return access() instanceof StoreAccess all ? all.names() : List.of(Tenants.DEFAULT_STORE);
+    }
+
+    /** A tool works on one set of tables, which it calls the default store. */
+    Access accessTo(String store) {
+        if (access() instanceof StoreAccess all) {
+            return all.choose(store);
+        }
+        if (!store.equals(Tenants.DEFAULT_STORE)) {
+            throw new OutboxOperationException(
+                    "Unknown store '%.100s'. There is only the store '%s'.".formatted(store, Tenants.DEFAULT_STORE));
+        }
+        return access();
     }
 
     <T> T view(Access.Subject subject, Function<Operator, T> work) {

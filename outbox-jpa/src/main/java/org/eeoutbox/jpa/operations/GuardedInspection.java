@@ -79,14 +79,12 @@ public class GuardedInspection extends Guarded
 
     @Override
     public List<String> stores() {
-        return access() instanceof StoreAccess all ? all.names() : OutboxInspection.super.stores();
+        return storeNames();
     }
 
     @Override
     public OutboxInspection store(String name) {
-        return access() instanceof StoreAccess all
-                ? new GuardedInspection(all.choose(name))
-                : OutboxInspection.super.store(name);
+        return new GuardedInspection(accessTo(name));
     }
 
     @Override

@@ -47,6 +47,7 @@ import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.operations.RetryReport;
+import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -68,19 +69,17 @@ public class GuardedOperations extends Guarded implements OutboxOperations {
 
     @Override
     public List<String> stores() {
-        return access() instanceof StoreAccess all ? all.names() : OutboxOperations.super.stores();
+        return storeNames();
     }
 
     @Override
     public OutboxOperations store(String name) {
-        return access() instanceof StoreAccess all
-                ? new GuardedOperations(all.choose(name))
-                : OutboxOperations.super.store(name);
+        return new GuardedOperations(accessTo(name));
     }
 
     @Override
     public String storeOf(String tenant) {
-        return access() instanceof StoreAccess all ? all.storeOf(tenant) : OutboxOperations.super.storeOf(tenant);
+        return access() instanceof StoreAccess all ? all.storeOf(tenant) : Tenants.DEFAULT_STORE;
     }
 
     @Override

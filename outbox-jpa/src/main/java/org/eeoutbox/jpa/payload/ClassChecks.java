@@ -14,7 +14,7 @@ import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 
 /**

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.Mistake;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
  * Finds the parts of a consumer's class that JSON-B cannot read, or would read differently from Jackson. A finding can fail the

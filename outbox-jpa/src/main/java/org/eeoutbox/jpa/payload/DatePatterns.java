@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds a {@code @JsonbDateFormat} whose pattern lacks a part that JSON-B needs to restore the property's type. */
 final class DatePatterns {

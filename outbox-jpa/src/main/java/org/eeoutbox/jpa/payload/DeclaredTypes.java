@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** Finds values that JSON-B writes by their own class, but reads by the one that is declared. Thread-safe. */

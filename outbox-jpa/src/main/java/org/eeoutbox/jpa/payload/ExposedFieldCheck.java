@@ -21,7 +21,7 @@ public final class ExposedFieldCheck {
         this.config = config;
     }
 
-    /** Warns once of each field, or throws at every call if the application's defaults refuse this mistake. */
+    /** Throws unless the application has accepted each field's class. */
     public void check(Collection<ExposedField> fields) {
         if (fields.isEmpty() || passed.containsAll(fields)) {
             return;
@@ -31,10 +31,10 @@ public final class ExposedFieldCheck {
             if (!passed.contains(field) && !ClassDifferences.isAccepted(field.owner(), config)) {
                 String ifMeant =
                         "mark the getter " + field.publishing() + ", or " + ClassDifferences.howToAccept(field.owner());
-                mistakes.add(new Mistake(field.problem(), field.fix(), ifMeant, 5));
+                mistakes.add(new Mistake(field.problem(), field.fix(), ifMeant));
             }
         }
-        Mistake.report(mistakes, config);
+        Mistake.refuse(mistakes);
         passed.addAll(fields);
     }
 }

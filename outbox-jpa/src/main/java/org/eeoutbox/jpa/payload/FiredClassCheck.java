@@ -27,7 +27,7 @@ public final class FiredClassCheck {
         this.config = config;
     }
 
-    /** Warns once of each class with a mistake, or throws at every call if the application's defaults refuse mistakes. */
+    /** Throws if the class or one of its parts has a mistake. */
     public void check(Class<?> eventClass) {
         if (passed.contains(eventClass)) {
             return;
@@ -35,7 +35,7 @@ public final class FiredClassCheck {
         synchronized (this) {
             Search search = new Search();
             search.visit(eventClass);
-            Mistake.report(search.mistakes, config);
+            Mistake.refuse(search.mistakes);
             passed.addAll(search.visited);
         }
     }

@@ -15,7 +15,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.JsonProviders;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
  * What Apache Johnzon would lose. It writes a record by its methods alone, each under its full name, and the outbox hides the

@@ -16,7 +16,7 @@ import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds where JSON-B writes less or more of a class than its author evidently meant. */
 final class MappingProblems {

@@ -30,8 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds values that Jackson would read into a class, and JSON-B would not. Unlike the findings of {@link IgnoredAnnotations},
- * these must not fail a deployment on set 3, which was released without them.
+ * Finds values that Jackson would read into a class, and JSON-B would not.
  */
 final class ReadDifferences {
 

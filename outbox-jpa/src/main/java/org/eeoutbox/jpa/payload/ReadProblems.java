@@ -46,7 +46,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.xml.datatype.XMLGregorianCalendar;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds the declared classes that JSON-B writes, but that a typed consumer would not get back as they were. */
 final class ReadProblems {

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** The field, accessors and creator parameter of one name. Unlike {@link Property}, it describes reading, which needs no getter. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.eeoutbox.internal.payload.UnmatchedProperties;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds the properties that a payload's objects lack, and those that JSON-B has ignored. */
 public final class RenameSearch extends PayloadWalk {

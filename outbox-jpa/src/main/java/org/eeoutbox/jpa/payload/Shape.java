@@ -22,8 +22,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.ExposedField;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** The members through which an object of one class leads to other objects. Not changed after its construction. */

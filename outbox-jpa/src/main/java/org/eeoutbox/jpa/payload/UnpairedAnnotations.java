@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.GetterNames;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
  * Finds the annotations of a field that JSON-B does not apply to its getter. JSON-B pairs the two by their exact names, so

@@ -26,8 +26,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the Jackson annotations that would give a payload other names or another structure than JSON-B does. Unlike the
- * findings of {@link MappingProblems}, these must not fail a deployment on sets 2 and 3, which were released without them.
+ * Finds the Jackson annotations that would give a payload other names or another structure than JSON-B does.
  */
 final class WriteDifferences {
 

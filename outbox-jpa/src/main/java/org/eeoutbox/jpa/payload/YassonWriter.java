@@ -13,7 +13,7 @@ import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Writes events with Yasson, through a {@link StaleKeyFilter} if their class needs one. Thread-safe. */
 final class YassonWriter {

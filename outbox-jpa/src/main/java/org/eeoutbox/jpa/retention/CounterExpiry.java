@@ -11,7 +11,6 @@ import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
@@ -26,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Only counters at or below {@link SequenceFloor#START} are marked. By the time one is deleted, even a transaction
  * with an old snapshot reads that floor, so a returning aggregate continues above its last sequence.
  *
- * <p>Once the floor is raised, every new aggregate starts above 10^15, since relays recognize no lower floor. A late start
- * therefore leaves new, small tables alone.
+ * <p>Once the floor is raised, every new aggregate starts above 10^15, since relays recognize no lower floor. The expiry
+ * therefore starts late, and leaves new, small tables alone.
  */
 @NullMarked
 final class CounterExpiry {
@@ -67,17 +66,17 @@ final class CounterExpiry {
 
     private final Schema schema;
     private final Duration period;
-    private final boolean startsLate;
+
     private final LongSupplier nanoClock;
     private @Nullable Counter last;
     private boolean floorRaised;
     private boolean warned;
     private long nextPass;
 
-    CounterExpiry(Schema schema, Duration period, boolean startsLate, LongSupplier nanoClock) {
+    CounterExpiry(Schema schema, Duration period, LongSupplier nanoClock) {
         this.schema = schema;
         this.period = period;
-        this.startsLate = startsLate;
+
         this.nanoClock = nanoClock;
         this.nextPass = nanoClock.getAsLong();
     }
@@ -87,11 +86,8 @@ final class CounterExpiry {
         if (nanoClock.getAsLong() - nextPass < 0) {
             return false;
         }
-        if (!startsLate || hasStarted(sql, rules)) {
-            SchemaFeature.SEQUENCE_FLOORS.require(sql, RetentionPeriods.COUNTERS_KEY);
-            if (visitCounters(sql, rules) || deleteSkipMarkers(sql)) {
-                return true;
-            }
+        if (hasStarted(sql, rules) && (visitCounters(sql, rules) || deleteSkipMarkers(sql))) {
+            return true;
         }
         last = null;
         floorRaised = false;

@@ -8,12 +8,12 @@ import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.ExternalReader;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.store.Publishers;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.spi.ExternalReader;
 
 /** Hands the channels to an external reader, and removes the events that it has acked. Thread-safe. */
 public final class ReadEvents implements ExternalReader {

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.spi.RelayMode;
 
 /**
  * By what an external reader reads the log.

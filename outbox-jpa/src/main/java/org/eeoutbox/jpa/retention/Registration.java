@@ -32,7 +32,7 @@ public final class Registration {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
-    /** Two attempts outlast a frozen node's idle timeout. A node of an earlier release has none. */
+    /** Two attempts outlast a frozen node's idle timeout.  */
     private static final int LOCK_TIMEOUT_SECONDS = 4;
 
     /** Far below the time after which others take an application for stopped. */
@@ -162,11 +162,9 @@ public final class Registration {
     void report(RetentionRules rules) {
         List<RetentionRule> own = application.rules(rules.now());
         for (RetentionRule rule : rules.all()) {
-            // Older defaults keep all counters, and nobody has asked this application to remove any.
-            boolean byDefault =
-                    rule.kind() == Kind.COUNTERS && application.periods().countersStartLate();
+            // Counters expire by default, so this application has not asked for their removal.
             if (rule.kind() != Kind.ARCHIVE
-                    && !byDefault
+                    && rule.kind() != Kind.COUNTERS
                     && own.stream()
                             .anyMatch(mine -> RetentionRules.isSame(mine, rule) && mine.millis() < rule.millis())) {
                 warnOnce(

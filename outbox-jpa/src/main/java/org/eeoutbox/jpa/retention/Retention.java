@@ -14,13 +14,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.jpa.dialect.RetentionDialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.retention.RetentionRule.Kind;
 import org.eeoutbox.jpa.schema.Mutex;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.PublishedArchive;
 
 /**
@@ -82,8 +82,7 @@ public final class Retention implements Housekeeping {
         this.application = registration.application();
         this.nanoClock = nanoClock;
         RetentionPeriods periods = application.periods();
-        this.counters = periods.counters()
-                .map(period -> new CounterExpiry(schema, period, periods.countersStartLate(), nanoClock));
+        this.counters = periods.counters().map(period -> new CounterExpiry(schema, period, nanoClock));
     }
 
     @Override

@@ -11,17 +11,10 @@ import org.eeoutbox.internal.config.Setting;
  * @param audit of outbox_audit
  * @param inbox of outbox_inbox, and of outbox_inbox_sequence for aggregates without new events
  * @param counters of idle rows of outbox_aggregate; empty to keep them forever
- * @param countersStartLate whether their expiry waits until it is needed, since it makes all new sequences large
  */
-public record RetentionPeriods(
-        Duration published, Duration audit, Duration inbox, Optional<Duration> counters, boolean countersStartLate) {
+public record RetentionPeriods(Duration published, Duration audit, Duration inbox, Optional<Duration> counters) {
 
     public static final String COUNTERS_KEY = Setting.AGGREGATE_RETENTION.key();
-
-    /** Starts the counters' expiry at once. */
-    public RetentionPeriods(Duration published, Duration audit, Duration inbox, Optional<Duration> counters) {
-        this(published, audit, inbox, counters, /* countersStartLate= */ false);
-    }
 
     /** Keeps counters forever. */
     public RetentionPeriods(Duration published, Duration audit, Duration inbox) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Stores {@link RetentionRule}s; only this class knows how.
  *
- * <p>They are the rows of outbox_inbox_sequence with an empty consumer, a name that no consumer can have. Every supported
- * schema version has that table, and the application's role may write it, so rows are protected without a migration.
- * {@code seen_on} is the day on which a rule lapses. It lies in the future, so older releases leave the row alone, and
+ * <p>They are the rows of outbox_inbox_sequence with an empty consumer, a name that no consumer can have. The application's
+ * role may write that table.
+ * {@code seen_on} is the day on which a rule lapses. It lies in the future, so the inbox's retention leaves the row alone, and
  * afterwards the row is deleted like any other.
  */
 @NullMarked

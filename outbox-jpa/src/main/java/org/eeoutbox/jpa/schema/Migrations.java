@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.jdbc.Names;
@@ -46,13 +44,8 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
 
     private static final int VERSION = VERSIONS.size();
 
-    /** Later versions are needed only by a {@link SchemaFeature}. */
-    private static final int REQUIRED = 2;
-
-    /** How often a node that starts tries to get tables that are in use: for about a minute, or ten seconds. */
-    private static final int REQUIRED_ATTEMPTS = 24;
-
-    private static final int OPTIONAL_ATTEMPTS = 4;
+    /** How often a node that starts tries to get tables that are in use: for about a minute. */
+    private static final int ATTEMPTS = 24;
 
     private static final Duration CREATOR_TIMEOUT = Duration.ofSeconds(3);
 
@@ -61,16 +54,15 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             " If Flyway or Liquibase has created the tables, upgrade them with that tool instead.";
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
-    static final String MIGRATE = "Run 'outboxctl schema migrate' as the owner of the schema and, if you use"
-            + " the roles, the SQL from 'outboxctl schema print --roles'." + WITH_OWN_TOOL;
-    private static final String REPAIR = "run 'outboxctl schema migrate' as the owner of the schema. If the provider"
-            + " drops tables at every start, set outbox.schema=create instead.";
+    private static final String MIGRATE = "run 'outboxctl schema migrate' as the owner of the schema";
+    private static final String REPAIR =
+            MIGRATE + ". If the provider" + " drops tables at every start, set outbox.schema=create instead.";
 
     /**
      * Checks the tables. A later version than ours is fine, since versions only add.
      *
      * @param create whether to run the scripts that are due
-     * @param alternatives ends the advice for a database without any tables
+     * @param alternatives ends the first sentence of the advice for a database without any tables
      * @return what is wrong and how to fix it; empty if the tables fit
      */
     public Optional<String> check(boolean create, String alternatives) throws SQLException {
@@ -108,9 +100,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             version = VERSION;
         }
         Optional<String> incomplete = incomplete(Math.min(version, VERSION));
-        return incomplete.isPresent() || version >= REQUIRED
-                ? incomplete
-                : Optional.of(outdated(version, alternatives));
+        return incomplete.isPresent() || version >= VERSION ? incomplete : Optional.of(outdated(version, alternatives));
     }
 
     private VersionRows rows() throws SQLException {
@@ -158,19 +148,14 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
         return scripts.installed(connection) > 0;
     }
 
-    /** How to reach the latest version with all its rows, which {@link #check} does not insist on; empty if it is installed. */
-    public Optional<String> pending() throws SQLException {
-        VersionRows rows = rows();
-        if (rows.version() >= VERSION || !rows.inserts().isEmpty()) {
-            return describe(rows);
-        }
-        return Optional.of("The outbox tables have schema version " + rows.version() + "; some features need " + VERSION
-                + ". " + MIGRATE);
+    /** Which rows of {@code outbox_schema} are missing, although {@link #check} passes, and how to restore them. */
+    public Optional<String> missingRows() throws SQLException {
+        return describe(rows());
     }
 
     /**
-     * Like {@link #check} with {@code create}, but tables that already fit never fail the start: the application may not
-     * own them. They are not upgraded inside a transaction, which a failure would abort.
+     * Like {@link #check} with {@code create}, but changes nothing if the tables fit: the application may not own them. Outdated
+     * tables are not migrated inside the caller's transaction, which MySQL's DDL would commit.
      */
     public Optional<String> createAtStartup(String alternatives) throws SQLException {
         synchronized (dialect.migrationMonitor()) {
@@ -180,39 +165,40 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
 
     private Optional<String> createOrUpgrade(String alternatives) throws SQLException {
         Optional<String> problem = check(false, alternatives);
-        if (problem.isPresent()) {
-            boolean rowsLost = rows().lost();
-            try {
-                return isInTransaction() ? check(true, alternatives) : migrate(alternatives, REQUIRED_ATTEMPTS);
-            } catch (SQLException e) {
-                if (!rowsLost || !SqlErrors.isDenied(e)) {
-                    throw e;
-                }
-                // This user cannot restore the rows, and a retry would only fail every transaction that fires.
-                return problem;
-            }
+        if (problem.isEmpty()) {
+            return problem;
         }
-        if (pending().isEmpty()) {
-            return Optional.empty();
+        VersionRows rows = rows();
+        if (!rows.lost() && rows.version() > 0 && rows.version() < VERSION) {
+            return upgrade(problem.get(), alternatives);
         }
-        String cause = " inside a transaction.";
         try {
-            if (!isInTransaction()) {
-                return migrate(alternatives, OPTIONAL_ATTEMPTS);
-            }
+            return isInTransaction() ? check(true, alternatives) : migrate(alternatives);
         } catch (SQLException e) {
-            cause = SqlErrors.describe(e);
+            if (!rows.lost() || !SqlErrors.isDenied(e)) {
+                throw e;
+            }
+            // This user cannot restore the rows, and a retry would only fail every transaction that fires.
+            return problem;
         }
-        Optional<String> pending = pending();
-        if (pending.isPresent()) {
-            LOG.log(System.Logger.Level.WARNING, "OUTBOX-150 Cannot upgrade the schema" + cause + " " + pending.get());
-        }
-        return Optional.empty();
     }
 
-    private Optional<String> migrate(String alternatives, int attempts) throws SQLException {
+    private Optional<String> upgrade(String outdated, String alternatives) throws SQLException {
+        if (isInTransaction()) {
+            return Optional.of(outdated + " outbox.schema=create cannot migrate them inside a transaction.");
+        }
+        try {
+            return migrate(alternatives);
+        } catch (SQLException e) {
+            // Another node may have migrated them meanwhile. If the database is unavailable, this throws.
+            return check(false, alternatives)
+                    .map(problem -> problem + " outbox.schema=create could not migrate them" + SqlErrors.describe(e));
+        }
+    }
+
+    private Optional<String> migrate(String alternatives) throws SQLException {
         return new MigrationAttempts(connection, dialect)
-                .run(sql -> check(true, alternatives), failed -> failed < attempts);
+                .run(sql -> check(true, alternatives), failed -> failed < ATTEMPTS);
     }
 
     /** Within a JTA transaction, Open Liberty reports auto-commit, but refuses to turn it on, as JDBC requires. */
@@ -268,7 +254,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                 return Optional.of(lacks(missing) + ". To create them, " + REPAIR);
             }
             if (!missing.isEmpty()) {
-                return Optional.of(lacks(missing) + ". Create them as defined in " + scripts(version, version) + ".");
+                return Optional.of(lacks(missing) + ". Create them as defined in " + script(version) + inJar() + ".");
             }
         }
         return Optional.empty();
@@ -289,19 +275,23 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     }
 
     private String outdated(int version, String alternatives) {
-        String found = version == 0
-                ? lacks(VERSIONS.get(0))
-                : "The outbox tables have schema version " + version + "; this release needs " + REQUIRED;
-        return found + ". Run " + scripts(version + 1, VERSION)
-                + " as the owner of the schema ('outboxctl schema migrate' does that)"
-                + (version == 0 ? alternatives : "; nodes of older releases keep working with it." + WITH_OWN_TOOL);
+        String first = script(version + 1);
+        String scripts = (version + 1 == VERSION
+                        ? " The script is " + first
+                        : " The scripts are " + first + " to v" + VERSION + ".sql")
+                + inJar() + ".";
+        if (version == 0) {
+            return "The database lacks the outbox tables, such as " + names.in("outbox_event") + ": " + MIGRATE
+                    + alternatives + scripts;
+        }
+        return "The outbox tables have schema version " + version + ", and this release needs " + VERSION + ": "
+                + MIGRATE + ". If you use the roles, also run the SQL from 'outboxctl schema print --roles'."
+                + WITH_OWN_TOOL + scripts;
     }
 
-    private String scripts(int first, int last) {
+    private String inJar() {
         String example = names.in("outbox_event");
-        return IntStream.rangeClosed(first, last).mapToObj(this::script).collect(Collectors.joining(", then "))
-                + " from outbox-jpa's jar"
-                + (example.equals("outbox_event") ? "" : ", with names such as " + example + ",");
+        return " from outbox-jpa's jar" + (example.equals("outbox_event") ? "" : ", with names such as " + example);
     }
 
     private String script(int version) {

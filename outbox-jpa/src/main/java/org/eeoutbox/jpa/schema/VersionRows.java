@@ -23,6 +23,9 @@ import org.eeoutbox.jpa.jdbc.Sql;
  */
 public record VersionRows(int version, boolean lost, List<String> inserts) {
 
+    /** The version whose script inserts the rows of the {@link SequenceFloor}. */
+    private static final int WITH_FLOORS = 3;
+
     /** A table or index that a version adds. Version 4 has one only on PostgreSQL, and changes nothing elsewhere. */
     private record Marker(int version, String relation) {}
 
@@ -54,8 +57,8 @@ public record VersionRows(int version, boolean lost, List<String> inserts) {
         if (!absent.isEmpty()) {
             inserts.add(dialect.definition(names, "INSERT INTO outbox_schema (version) VALUES ") + absent);
         }
-        if (version >= SchemaFeature.SEQUENCE_FLOORS.version && rows.stream().noneMatch(row -> row < 0)) {
-            scripts.statements(SchemaFeature.SEQUENCE_FLOORS.version).stream()
+        if (version >= WITH_FLOORS && rows.stream().noneMatch(row -> row < 0)) {
+            scripts.statements(WITH_FLOORS).stream()
                     .filter(statement -> statement.contains("(version, applied_at)"))
                     .forEach(inserts::add);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
@@ -20,7 +21,6 @@ import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.TimedSource;
 import org.eeoutbox.jpa.schema.EventColumns;
 import org.eeoutbox.jpa.schema.Migrations;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * The outbox tables of one database: finds its dialect and checks, once, that the tables fit this version of the
@@ -54,6 +54,7 @@ public final class Schema {
     private volatile TableRouting routing;
     private volatile CaptureTarget target;
     private volatile boolean ignoresOtherSchemas;
+    private volatile Consumer<SqlContext> pendingCheck;
 
     /** What the tables are compared with, as soon as the database answers. */
     private Set<String> channels = Set.of();
@@ -175,8 +176,23 @@ public final class Schema {
 
     /** How statements reach the tables; throws as {@link #dialect()} does. */
     public SqlContext context() {
-        dialect();
+        runPendingCheck();
         return routing.relay();
+    }
+
+    /** Keeps the relay and the consumers from the tables until a check of their rows has passed. Capture does not wait for it. */
+    public void checkBeforeUse(Consumer<SqlContext> check) {
+        pendingCheck = check;
+    }
+
+    /** Runs the check of {@link #checkBeforeUse} unless it has passed; throws as that check and {@link #dialect()} do. */
+    public void runPendingCheck() {
+        dialect();
+        Consumer<SqlContext> check = pendingCheck;
+        if (check != null) {
+            check.accept(routing.relay());
+            pendingCheck = null;
+        }
     }
 
     /** The same for capture. */
@@ -227,20 +243,11 @@ public final class Schema {
         });
     }
 
-    /** Throws {@link OutboxConfigurationException} if the tables are too old for a feature. */
-    public void requireVersion(SchemaFeature feature, String use) {
-        SqlContext tables = context();
-        withConnection(dataSource, connection -> {
-            feature.require(tables.on(connection), use);
-            return true;
-        });
-    }
-
     private String otherwise() {
         return mode == Mode.AWAIT
-                ? "; the outbox waits for the migration (outbox.schema=await)."
-                : ", or set outbox.schema=create for development, or outbox.schema=await if the"
-                        + " application migrates at startup.";
+                ? ". The outbox waits for the migration (outbox.schema=await)."
+                : ", or set outbox.schema=create for development. If the application migrates at startup, set"
+                        + " outbox.schema=await.";
     }
 
     /**

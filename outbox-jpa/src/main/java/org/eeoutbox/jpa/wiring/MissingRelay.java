@@ -15,8 +15,8 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.spi.MessagingKeys;
-import org.eeoutbox.spi.RelayMode;
+import org.eeoutbox.internal.config.MessagingKeys;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.jspecify.annotations.NullMarked;
 

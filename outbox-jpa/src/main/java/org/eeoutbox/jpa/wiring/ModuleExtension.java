@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.Problems;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.LibertyDeployment;
 import org.eeoutbox.internal.host.Packaging;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.jpa.guard.Component;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Failures;
-import org.eeoutbox.spi.InboxCounts.Kind;
 import org.junit.jupiter.api.Test;
 
 class DeliveriesTest {

@@ -18,7 +18,6 @@ import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.schema.Migrations;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.schema.VersionRows;
 import org.eeoutbox.jpa.store.TableNames;
@@ -64,7 +63,7 @@ final class Doctor {
         results.put(
                 "unread",
                 attempt(from(
-                        2,
+                        scripts.latest(),
                         () -> diagnostics.isGranted(sql, "SELECT", "outbox_event")
                                 ? new UnreadCheck(sql).run(overview.get())
                                 : List.of(Finding.skipped(
@@ -110,18 +109,9 @@ final class Doctor {
             return List.of(Finding.error(
                     problem.get(), "First check --url, --schema, --prefix and that this user may see the tables."));
         }
-        if (missingRows.isPresent()) {
-            return List.of(Finding.warning(missingRows.get() + " Some features do not work without them.", rows.fix()));
-        }
-        int version = rows.version();
-        // Later versions are only advised, so that a new outboxctl does not fail a check that the same tables have
-        // passed.
-        return version >= scripts.latest()
-                ? List.of()
-                : List.of(new Finding(
-                        version < SchemaFeature.PAUSES.version ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
-                        "The tables have schema version " + version + "; some features need " + scripts.latest() + ".",
-                        "Run 'outboxctl schema migrate' as the owner of the schema." + Migrations.WITH_OWN_TOOL));
+        return missingRows.stream()
+                .map(missing -> Finding.warning(missing + " Some features do not work without them.", rows.fix()))
+                .toList();
     }
 
     private List<Finding> isolation() throws SQLException {

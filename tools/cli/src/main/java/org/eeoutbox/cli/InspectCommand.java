@@ -50,7 +50,7 @@ final class InspectCommand extends DatabaseCommand {
     private @Nullable String after;
 
     @Option(
-            names = {"--details", "--stack-traces"},
+            names = "--details",
             description =
                     "Print whole stack traces, all actions and sequences, and how parked events are stored. JSON always has them.")
     private boolean details;

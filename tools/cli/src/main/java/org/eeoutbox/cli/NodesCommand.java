@@ -38,8 +38,7 @@ final class NodesCommand extends BaseCommand {
             out().println(Json.createObjectBuilder().add("nodes", all).build());
         } else if (nodes.isEmpty()) {
             out().println(
-                            "No node reports here. Nodes of release 10 or later report to the default store, if it has schema version 9"
-                                    + " and its roles; 'outboxctl doctor' checks both.");
+                            "No node reports here. Nodes report to the default store, if their database user may; 'outboxctl doctor' checks that.");
         } else {
             List<List<String>> rows = new ArrayList<>();
             rows.add(List.of("NODE", "STATE", "STARTED", "LAST SEEN", "WORK"));
@@ -60,7 +59,7 @@ final class NodesCommand extends BaseCommand {
                     + (each.lagRecords() == null ? "" : ", lag " + each.lagRecords()));
         }
         if (work.isEmpty()) {
-            work.add("unknown: it is of an older release, or cannot write its report");
+            work.add("unknown: it cannot write its report");
         }
         work.replaceAll(line -> Texts.cell(line, LONGEST_CELL));
         rows.add(List.of(

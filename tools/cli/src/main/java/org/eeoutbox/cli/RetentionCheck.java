@@ -18,7 +18,6 @@ import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.retention.RetentionRule;
 import org.eeoutbox.jpa.retention.RetentionRules;
 import org.eeoutbox.jpa.retention.RuleTable;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.TableNames;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,10 +53,7 @@ record RetentionCheck(Sql sql, Diagnostics diagnostics, TableNames names) {
                                 + distinct(keeping, RetentionRule::subject) + " never expire.",
                         "Set " + RetentionPeriods.COUNTERS_KEY + ", for example to 30d, in the applications "
                                 + distinct(keeping, RetentionRule::application)
-                                + ". If you use the roles, run the SQL from 'outboxctl schema print --roles' again."
-                                + (SchemaFeature.SEQUENCE_FLOORS.cameByUpgrade(sql)
-                                        ? " No node of release 1 may be running."
-                                        : "")));
+                                + ". If you use the roles, run the SQL from 'outboxctl schema print --roles' again."));
     }
 
     private static List<String> distinct(List<RetentionRule> rules, Function<RetentionRule, String> part) {

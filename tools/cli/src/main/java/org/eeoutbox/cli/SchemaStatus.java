@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * How a database's tables compare with this release.
  *
- * @param problem why an application would reject the tables, or lack features on them
+ * @param problem why an application would reject the tables, or which of their rows are missing
  */
 @NullMarked
 record SchemaStatus(String database, int version, int latest, Optional<String> problem) {
@@ -23,7 +23,7 @@ record SchemaStatus(String database, int version, int latest, Optional<String> p
         Migrations migrations = new Migrations(connection, scripts.dialect(), scripts.names());
         Optional<String> problem = migrations.check(migrate, ".");
         if (problem.isEmpty()) {
-            problem = migrations.pending();
+            problem = migrations.missingRows();
         } else {
             problem = Optional.of(OtherSchemas.find(connection, scripts.dialect(), scripts.names())
                     .map(OtherSchemas::text)

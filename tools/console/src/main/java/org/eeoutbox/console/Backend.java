@@ -7,10 +7,10 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
-import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.Tenants;
 
 /** The beans behind the console, or their view of one store. A node may lack the relay and the inbox. */

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.Utf8;
 
 /** An operator's validated change to an event's content. Omitted parts stay as they are. */
 record Edit(EventContent before, EventContent after, boolean parked) {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Failures;
 import org.eeoutbox.operations.ConsumerView;
 import org.eeoutbox.operations.EventView;
-import org.eeoutbox.spi.InboxCounts;
 
 /**
  * Says where to look for the failed events of consumers that only have the inbox. It prints no replay command, since only the user

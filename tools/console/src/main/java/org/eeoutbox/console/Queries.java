@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.Finder;
@@ -36,7 +37,6 @@ import org.eeoutbox.operations.Page;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.operations.QuarantineCause;
 import org.eeoutbox.operations.Timeline;
-import org.eeoutbox.spi.InboxCounts;
 import org.jspecify.annotations.Nullable;
 
 /** Runs queries, and joins the tables' figures with this node's. */

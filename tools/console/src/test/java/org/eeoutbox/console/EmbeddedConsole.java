@@ -18,11 +18,11 @@ import org.apache.catalina.authenticator.BasicAuthenticator;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.LoginConfig;
 import org.eeoutbox.internal.connector.IncomingStatus;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
-import org.eeoutbox.spi.InboxCounts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.Capture;
@@ -51,7 +50,6 @@ public final class TestOutbox {
     private final EventCodec codec;
     private final ManualDelivery delivery;
     private final CurrentTest test;
-    private final boolean reportsParked;
 
     TestOutbox(
             @Any Instance<Object> beans,
@@ -64,8 +62,7 @@ public final class TestOutbox {
         this.rows = new CommittedRows(schema);
         this.codec = new EventCodec(beans, consumers, ConfigProvider.getConfig(), JsonbPayloadSerializer::new);
         this.test = test;
-        this.reportsParked = DefaultSet.of(codec.config()).failsTestsOnParkedFailures();
-        this.delivery = new ManualDelivery(consumers, beans.select(Parking.class)::get, reportsParked);
+        this.delivery = new ManualDelivery(consumers, beans.select(Parking.class)::get, true);
     }
 
     /**
@@ -128,7 +125,7 @@ public final class TestOutbox {
      * Waits until the relay has published all that is due, including what local consumers fire meanwhile. It does not wait for an event
      * that is scheduled, quarantined or in the delay before a retry.
      *
-     * <p>From {@code outbox.defaults=4} on, each event of this test must also have reached the application's consumers, even
+     * <p>Each event of this test must also have reached the application's consumers, even
      * behind a broker. A consumer's failure is thrown once, after the event has been parked or quarantined.
      *
      * @param timeout how long to wait
@@ -145,20 +142,16 @@ public final class TestOutbox {
     }
 
     private void awaitConsumers(Duration timeout) {
-        if (reportsParked || test.expectsFailures()) {
-            report(test.watch().await(timeout, /* needsEvent= */ false));
-        }
+        report(test.watch().await(timeout, /* needsEvent= */ false));
     }
 
     private void report(List<ConsumerFailure> failures) {
         List<ConsumerFailure> unexpected = new ArrayList<>(failures);
         unexpected.removeIf(failure -> test.accept(failure.cause()));
-        if (reportsParked) {
-            ConsumerFailure.throwIfAny(
-                    unexpected,
-                    failure -> "\nIf the test expects that, call outbox.expectFailure("
-                            + failure.cause().getClass().getSimpleName() + ".class) first.");
-        }
+        ConsumerFailure.throwIfAny(
+                unexpected,
+                failure -> "\nIf the test expects that, call outbox.expectFailure("
+                        + failure.cause().getClass().getSimpleName() + ".class) first.");
     }
 
     private void awaitDueRows(long start, Duration timeout) {
@@ -194,8 +187,8 @@ public final class TestOutbox {
     }
 
     /**
-     * Delivers a message once, under a new id, to the consumers of its channel, and returns when they have committed. From
-     * {@code outbox.defaults=4} on, it is parked for a consumer that fails, as a broker's message would be.
+     * Delivers a message once, under a new id, to the consumers of its channel, and returns when they have committed. It is
+     * parked for a consumer that fails, as a broker's message would be.
      *
      * @param message with the channel as {@code @Incoming} names it
      * @throws AssertionError if a consumer has failed, with its exception as the cause
@@ -214,7 +207,7 @@ public final class TestOutbox {
                         () -> delivery.received(channel, event, listener),
                         call -> new Thread(call, "outbox-test").start())
                 .join();
-        if (reportsParked && !failures.isEmpty()) {
+        if (!failures.isEmpty()) {
             failures.forEach(each -> test.watch().failed(Call.idOf(event), each));
             awaitConsumers(TIMEOUT);
         } else if (failure.isPresent() && !test.accept(RedactedException.original(failure.get()))) {

@@ -76,7 +76,7 @@ public final class ChannelDeliveries {
         List<Recipient> all = new ArrayList<>();
         for (TypedConsumer consumer : channel.consumers()) {
             ConsumerParking parking =
-                    settings.parks() && wakeRelay != null ? new ConsumerParking(consumer, wakeRelay, nanoClock) : null;
+                    settings.parks() && wakeRelay != null ? new ConsumerParking(consumer, wakeRelay) : null;
             var isolation = new ConsumerIsolation(
                     admission,
                     consumer.policy().isolation(),
@@ -161,10 +161,10 @@ public final class ChannelDeliveries {
         return new Envelope(new RelayedEvent(event.metadata()), event.payload());
     }
 
-    /** The copy to park for a consumer under {@code name}, which is its present name or a former one. */
-    OutboxMessage copy(Recipient consumer, String name, Envelope event, Aggregate aggregate, boolean takenElsewhere) {
+    /** The copy to park for a consumer . */
+    OutboxMessage copy(Recipient consumer, Envelope event, Aggregate aggregate, boolean takenElsewhere) {
         return ParkedCopy.of(
-                Parking.channel(channel.name(), name),
+                Parking.channel(channel.name(), consumer.name()),
                 event,
                 aggregate,
                 purpose(consumer, event.metadata(), takenElsewhere));

@@ -157,8 +157,7 @@ public final class CopyDelivery extends Delivery {
         if (storeWasUnknown && store() != null) {
             return progress.after(CallVerdict.NotCalled.STORE_FOUND);
         }
-        Optional<CallVerdict> outOfTurn =
-                behindTenantsQueue(route).or(this::behindCatchUp).or(() -> amongFormerCopies(route));
+        Optional<CallVerdict> outOfTurn = behindTenantsQueue(route).or(this::behindCatchUp);
         if (outOfTurn.isPresent()) {
             return progress.after(outOfTurn.get());
         }
@@ -203,15 +202,6 @@ public final class CopyDelivery extends Delivery {
         return behind ? waitBecause(ReprocessRequest.BEHIND_CATCH_UP) : Optional.empty();
     }
 
-    /** Keeps the order with the copies that release 5 has parked under the consumer's former name. */
-    private Optional<CallVerdict> amongFormerCopies(Route route) {
-        ConsumerParking parking = consumer.parking();
-        if (parking == null || parking.former().isEmpty() || isRequest()) {
-            return Optional.empty();
-        }
-        return new TakenOverCopies(consumer, parking).examine(copy, route);
-    }
-
     private Optional<CallVerdict> waitBecause(String reason) {
         Exception cause = new RetryAfterException(reason, BEHIND_OWN_QUEUE);
         return Optional.of(new Failure(CallVerdict.Kind.WAIT, consumer.name(), cause, BEHIND_OWN_QUEUE));
@@ -234,20 +224,17 @@ public final class CopyDelivery extends Delivery {
     }
 
     /**
-     * Parks the delivered copy for the consumers that were added for its type after it was parked, and so have none of their own,
-     * and for those that had the same former name. Returns false if an operator has removed or changed the copy meanwhile.
+     * Parks the delivered copy for the consumers that were added for its type after it was parked, and so have none of their own.
+     * Returns false if an operator has removed or changed the copy meanwhile.
      */
     private boolean handOver(EventMetadata event) {
         OutboxMessage message = copy.event().message();
         boolean failsUnknown = channel.settings().unknownTypes() == UnknownTypes.FAIL;
         for (Recipient other : deliveries.recipients()) {
             ConsumerParking parking = other.parking();
-            if (parking == null || other.equals(consumer)) {
-                continue;
-            }
-            boolean sharedFormerName = new TakenOverCopies(other, parking).queueOf(copy.event()) != null
-                    && message.headers().containsKey(ParkedCopy.METHOD);
-            if (!sharedFormerName && !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
+            if (parking == null
+                    || other.equals(consumer)
+                    || !ParkedCopy.mayBeOwedTo(message, other.name(), failsUnknown)) {
                 continue;
             }
             String method = other.methodFor(event).orElse(null);

@@ -242,7 +242,7 @@ final class EventDelivery extends Delivery {
             return null;
         }
         ParkedOrder.Ahead ahead = parking.order()
-                .find(route, routes.defaultStore(), (name, queue) -> copyFor(consumer, name, route, queue))
+                .find(route, queue -> copyFor(consumer, route, queue))
                 .orElse(null);
         if (ahead == null) {
             return null;
@@ -257,11 +257,10 @@ final class EventDelivery extends Delivery {
             return action;
         }
         if (row != null) {
-            row.queues().forget(ahead.parkIn(), ahead.queue());
+            row.queues().forget(parking, ahead.queue());
         }
-        OutboxMessage copy = copyFor(consumer, ahead.parkAs(), route, ahead.queue());
-        copy = ahead.underFormerName() ? copy : marked(copy, consumer, progress, route);
-        return afterParking(progress, ahead.parkIn().park(ahead.queue().store(), copy, original()));
+        OutboxMessage copy = marked(copyFor(consumer, route, ahead.queue()), consumer, progress, route);
+        return afterParking(progress, parking.park(ahead.queue().store(), copy, original()));
     }
 
     /**
@@ -280,7 +279,7 @@ final class EventDelivery extends Delivery {
         if (row != null) {
             row.queues().forget(parking, route.home());
         }
-        OutboxMessage copy = copyFor(consumer, consumer.name(), route, route.home());
+        OutboxMessage copy = copyFor(consumer, route, route.home());
         if (failure != null) {
             copy = RecordedFailure.addTo(copy, failure);
         } else {
@@ -296,10 +295,9 @@ final class EventDelivery extends Delivery {
         return afterParking(progress, id);
     }
 
-    private OutboxMessage copyFor(Recipient consumer, String name, Route route, Route.Queue queue) {
+    private OutboxMessage copyFor(Recipient consumer, Route route, Route.Queue queue) {
         return channel.copy(
                 consumer,
-                name,
                 route.event(),
                 queue.aggregate(),
                 progressOf(consumer.name()).isTakenElsewhere());

@@ -26,17 +26,8 @@ import org.eeoutbox.spi.OutboxStore.Failed;
  */
 public record KeptCopies(TypedConsumer consumer, CopiesForOthers others) {
 
-    /** Why a copy under the consumer's name stays; empty if this node delivers or skips it. May block. */
-    public Optional<String> whyKept(Claimed copy) {
-        return whyKept(copy, others.knowsOtherNodes());
-    }
-
-    /** Why a copy under a former name stays. No node describes such a name, so it is unknown whether a method is gone. */
-    public Optional<String> whyKeptUnderFormerName(Claimed copy) {
-        return whyKept(copy, /* knowsOtherNodes= */ false);
-    }
-
-    private Optional<String> whyKept(Claimed claimed, boolean knowsOtherNodes) {
+    /** Why a copy stays; empty if this node delivers or skips it. May block. */
+    public Optional<String> whyKept(Claimed claimed) {
         OutboxEvent copy = claimed.event();
         OutboxMessage message = copy.message();
         if (ReprocessRequest.isMarked(message.headers())) {
@@ -52,7 +43,7 @@ public record KeptCopies(TypedConsumer consumer, CopiesForOthers others) {
             return forOtherNode ? whyKeptOnOwnTopic(message) : Optional.empty();
         }
         boolean skips = channel.settings().unknownTypes() == UnknownTypes.SKIP;
-        if (method != null && !forOtherNode && !knowsOtherNodes) {
+        if (method != null && !forOtherNode && !others.knowsOtherNodes()) {
             return skips
                     ? Optional.empty()
                     : Optional.of("It was parked for " + method

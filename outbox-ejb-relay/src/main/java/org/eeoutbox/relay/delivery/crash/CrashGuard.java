@@ -69,7 +69,7 @@ public final class CrashGuard {
 
     /** A guard that records nothing, for the test kit. */
     public static CrashGuard none() {
-        return new CrashGuard(new NodeRecord(UUID.randomUUID(), Optional::empty, Set.of(), () -> 0), Call::eventId);
+        return new CrashGuard(NodeRecord.none(), Call::eventId);
     }
 
     /**

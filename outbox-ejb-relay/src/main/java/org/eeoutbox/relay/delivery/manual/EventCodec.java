@@ -19,12 +19,12 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.TenantScope;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadSerializer;
 

@@ -3,13 +3,11 @@ package org.eeoutbox.relay.delivery.park;
 import static java.util.stream.Collectors.toSet;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
@@ -23,37 +21,18 @@ import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.Nullable;
 
-/** Parks the events of one consumer, under its current name or a former one. {@link ParkedOrder} decides which wait. Thread-safe. */
+/** Parks the events of one consumer. {@link ParkedOrder} decides which wait. Thread-safe. */
 public final class ConsumerParking {
 
     final TypedConsumer consumer;
     private final String channel;
     private final BiConsumer<String, ShardId> wakeRelay;
-    private final boolean present;
-    private final List<FormerQueue> former;
 
-    /**
-     * Creates the parking for a consumer under its current name.
-     *
-     * @param wakeRelay gets the store's name and the shard of each new copy
-     */
-    public ConsumerParking(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
-        this(consumer, consumer.name(), wakeRelay, nanoClock);
-    }
-
-    /** Creates the parking for a consumer under its current name or a former one. */
-    ConsumerParking(
-            TypedConsumer consumer, String name, BiConsumer<String, ShardId> wakeRelay, LongSupplier nanoClock) {
+    /** {@code wakeRelay} gets the store's name and the shard of each new copy. */
+    public ConsumerParking(TypedConsumer consumer, BiConsumer<String, ShardId> wakeRelay) {
         this.consumer = consumer;
-        this.channel = Parking.channel(consumer.channel().name(), name);
+        this.channel = Parking.channel(consumer.channel().name(), consumer.name());
         this.wakeRelay = wakeRelay;
-        this.present = name.equals(consumer.name());
-        this.former = present ? FormerQueue.of(consumer, nanoClock) : List.of();
-    }
-
-    /** Returns the parked events that earlier releases have stored under the consumer's former names. */
-    public List<FormerQueue> former() {
-        return former;
     }
 
     public ParkedOrder order() {
@@ -150,11 +129,7 @@ public final class ConsumerParking {
                         new OutboxEvent(id, copy, OptionalLong.empty(), OptionalLong.empty(), Instant.EPOCH, 0, 0));
     }
 
-    /**
-     * Derives a copy's id. Under a former name the consumer had no inbox, so a producer's duplicates get different ids
-     * there.
-     */
     UUID id(OutboxMessage copy) {
-        return CopyId.of(copy, present && consumer.isIdempotent());
+        return CopyId.of(copy, consumer.isIdempotent());
     }
 }

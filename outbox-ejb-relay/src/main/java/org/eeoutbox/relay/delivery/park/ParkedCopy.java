@@ -21,11 +21,11 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
 import org.eeoutbox.relay.delivery.route.Aggregates;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
-import org.eeoutbox.spi.Utf8;
 
 /**
  * Turns a received event into a message of the outbox, and back. This is a stored format.

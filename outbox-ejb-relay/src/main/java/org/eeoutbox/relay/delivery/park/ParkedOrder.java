@@ -2,7 +2,7 @@ package org.eeoutbox.relay.delivery.park;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
@@ -42,45 +42,28 @@ public record ParkedOrder(ConsumerParking own) {
      * A queue that an event must not pass.
      *
      * @param verdict why the consumer is not called
-     * @param parkIn where the event's copy belongs, if it is parked
-     * @param parkAs the consumer's name there
-     * @param underFormerName whether the copies ahead were parked under a former name
+     *
      */
-    public record Ahead(
-            CallVerdict verdict, Route.Queue queue, ConsumerParking parkIn, String parkAs, boolean underFormerName) {}
+    public record Ahead(CallVerdict verdict, Route.Queue queue) {}
 
     /**
-     * Looks for parked events that must come first, under the consumer's current name and then under each former one.
+     * Looks for parked events that must come first.
      *
-     * @param copy builds the event's copy for a consumer's name and a queue
+     * @param copy builds the event's copy for a queue
      */
-    public Optional<Ahead> find(
-            Route route, StoreHandle defaultStore, BiFunction<String, Route.Queue, OutboxMessage> copy) {
-        String name = own.consumer.name();
+    public Optional<Ahead> find(Route route, Function<Route.Queue, OutboxMessage> copy) {
         for (Route.Queue queue : route.queues()) {
-            Optional<CallVerdict> verdict = examine(route, queue, () -> copy.apply(name, queue));
+            Optional<CallVerdict> verdict = examine(route, queue, () -> copy.apply(queue));
             if (verdict.isPresent()) {
-                return Optional.of(new Ahead(verdict.get(), queue, own, name, /* underFormerName= */ false));
-            }
-        }
-        for (FormerQueue former : own.former()) {
-            former.refresh(defaultStore);
-            Optional<Ahead> ahead = former.findAhead(route, own, copy);
-            if (ahead.isPresent()) {
-                return ahead;
+                return Optional.of(new Ahead(verdict.get(), queue));
             }
         }
         return Optional.empty();
     }
 
-    /**
-     * Whether the event's aggregate is known to have no parked copies, under the consumer's current name or a former
-     * one.
-     */
+    /** Whether the event's aggregate is known to have no parked copies. */
     public boolean isClear(Route route, EmptyQueues queues) {
-        return route.queues().stream()
-                .allMatch(queue -> queues.contains(own, queue)
-                        && own.former().stream().allMatch(each -> each.isClear(queue, queues)));
+        return route.queues().stream().allMatch(queue -> queues.contains(own, queue));
     }
 
     /** Whether a scheduled event has to wait for earlier ones that were parked during a pause. Only such an event costs a query. */
@@ -125,7 +108,7 @@ public record ParkedOrder(ConsumerParking own) {
      * @param copy builds the event's copy for the comparison; called only if the queue is not empty
      * @return why the consumer is not called; empty if it may be called
      */
-    Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
+    private Optional<CallVerdict> examine(Route route, Route.Queue queue, Supplier<OutboxMessage> copy) {
         Parking parking = queue.store().parking().get();
         AggregateKey key = own.key(queue.aggregate());
         Parking.State state = parking.state(key);

@@ -38,8 +38,8 @@ public final class Heartbeat {
     /** Shows operators that this node keeps delivering, although a similar consumer of another deployment is paused. */
     private static final Duration BESIDE_FOREIGN_PAUSE = Duration.ofSeconds(5);
 
-    /** How often a node looks whether the tables have been migrated. */
-    private static final Duration ON_OLD_TABLES = Duration.ofMinutes(10);
+    /** How often a node that may not store its description tries again. */
+    private static final Duration WHILE_DENIED = Duration.ofMinutes(10);
 
     private final OwnConsumers own;
     private final Supplier<NodeDirectory> directory;
@@ -54,7 +54,7 @@ public final class Heartbeat {
     private final Renewal node = new Renewal("outbox_node", Liveness.NODE_RENEWAL, /* deliveryNeedsIt= */ true);
     private final Renewal rollouts = new Renewal("outbox_rollout", AFTER_FAILURE, /* deliveryNeedsIt= */ true);
     private volatile boolean registered;
-    private volatile boolean tablesAreOld;
+    private volatile boolean denied;
 
     /** Reaches no database. */
     public Heartbeat(
@@ -117,7 +117,7 @@ public final class Heartbeat {
                     poll.pauses().hasForeignPause() ? BESIDE_FOREIGN_PAUSE : Liveness.CONSUMER_RENEWAL,
                     () -> directory.get().register(own.subscriptions()));
             if (!nodes.listsThisNode()) {
-                description.every(tablesAreOld ? ON_OLD_TABLES : AFTER_FAILURE, () -> tablesAreOld = !nodes.describe());
+                description.every(denied ? WHILE_DENIED : AFTER_FAILURE, () -> denied = !nodes.describe());
             }
             renewNode();
         }

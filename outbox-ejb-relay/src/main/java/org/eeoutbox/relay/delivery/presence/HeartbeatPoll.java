@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery.presence;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -31,7 +30,7 @@ public final class HeartbeatPoll implements RelayListener {
         CURRENT,
         /** The statement has not run since the start, or since the store has failed. */
         IN_DOUBT,
-        /** The store answers, but its tables are missing, too old or not granted. Deliveries go on without the statement. */
+        /** The store answers, but its tables are missing or not granted. Deliveries go on without the statement. */
         UNREADABLE
     }
 
@@ -165,7 +164,7 @@ public final class HeartbeatPoll implements RelayListener {
     }
 
     private boolean poll() {
-        Optional<Set<String>> paused;
+        Set<String> paused;
         try {
             paused = read();
         } catch (RuntimeException e) {
@@ -174,10 +173,10 @@ public final class HeartbeatPoll implements RelayListener {
             LOG.log(System.Logger.Level.DEBUG, "Could not read the consumers' pauses.", e);
             return false;
         }
-        paused.ifPresent(pauses::apply);
-        state = paused.isPresent() ? State.CURRENT : State.UNREADABLE;
-        failing &= paused.isEmpty();
-        return paused.isPresent();
+        pauses.apply(paused);
+        state = State.CURRENT;
+        failing = false;
+        return true;
     }
 
     /**
@@ -186,7 +185,7 @@ public final class HeartbeatPoll implements RelayListener {
      *
      * @return the paused consumers, as {@link NodeDirectory#paused} has them
      */
-    synchronized Optional<Set<String>> read() {
+    synchronized Set<String> read() {
         long start = clock.getAsLong();
         NodeDirectory.Poll result =
                 nodes.listable() ? store.tables().get().poll().orElse(null) : null;
@@ -196,6 +195,6 @@ public final class HeartbeatPoll implements RelayListener {
         }
         nodes.listed(result, clock.getAsLong(), isExpired());
         expiresAt = start + lease.toNanos();
-        return Optional.of(result.paused());
+        return result.paused();
     }
 }

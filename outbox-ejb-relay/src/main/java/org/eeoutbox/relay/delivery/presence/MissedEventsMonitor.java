@@ -162,17 +162,15 @@ public final class MissedEventsMonitor {
                 started = missedEvents().announce(own, started, startNanos);
                 announcedAt = checkedAt;
             }
-            if (started != null) {
-                hasNewDeliveries = false;
-                Map<Delivered, Long> untilNow = new HashMap<>();
-                delivered.forEach((events, time) -> untilNow.merge(withOtherApplications(events), time, Math::max));
-                for (NodeDescription node = nodes.nextVanished(); node != null; node = nodes.nextVanished()) {
-                    missedEvents().withdraw(interestsOf(node));
-                }
-                gaps = missedEvents().compare(own, started, untilNow);
-                gaps.forEach(gap -> log(gap.report()));
+            hasNewDeliveries = false;
+            Map<Delivered, Long> untilNow = new HashMap<>();
+            delivered.forEach((events, time) -> untilNow.merge(withOtherApplications(events), time, Math::max));
+            for (NodeDescription node = nodes.nextVanished(); node != null; node = nodes.nextVanished()) {
+                missedEvents().withdraw(interestsOf(node));
             }
-            working = started != null;
+            gaps = missedEvents().compare(own, started, untilNow);
+            gaps.forEach(gap -> log(gap.report()));
+            working = true;
         } catch (RuntimeException e) {
             working = false;
             throw e;

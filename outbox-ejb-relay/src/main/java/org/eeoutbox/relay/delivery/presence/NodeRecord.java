@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +30,7 @@ public final class NodeRecord {
     public final UUID id;
 
     public final LongSupplier clock;
-    private final Supplier<Optional<CallJournal>> opener;
+    private final Supplier<CallJournal> opener;
     private final Set<String> channels;
 
     /** The calls whose journal rows are still to be removed, each with the earliest time for that. */
@@ -45,11 +44,19 @@ public final class NodeRecord {
     private volatile long joinedAt;
 
     /** Creates the record of a node that consumes {@code channels}. */
-    public NodeRecord(UUID id, Supplier<Optional<CallJournal>> opener, Set<String> channels, LongSupplier nanoClock) {
+    public NodeRecord(UUID id, Supplier<CallJournal> opener, Set<String> channels, LongSupplier nanoClock) {
         this.id = id;
         this.opener = opener;
         this.channels = channels;
         this.clock = nanoClock;
+    }
+
+    /** The record of a node that has no journal, and so is never {@linkplain #refresh refreshed}. */
+    public static NodeRecord none() {
+        Supplier<CallJournal> missing = () -> {
+            throw new IllegalStateException("This node has no journal.");
+        };
+        return new NodeRecord(UUID.randomUUID(), missing, Set.of(), () -> 0);
     }
 
     /** An id whose high bits identify the JVM, so that a row left by an earlier deployment in this JVM does not count as a crash. */
@@ -79,7 +86,7 @@ public final class NodeRecord {
         } else if (open != null) {
             renew(open, now);
         } else {
-            opener.get().ifPresent(found -> join(found, now));
+            join(opener.get(), now);
         }
     }
 

@@ -67,7 +67,7 @@ public final class OtherNodes {
         return listed || own.consumers().isEmpty();
     }
 
-    /** Stores this node's description, and returns false if the tables are too old for that. Blocks while the database does. */
+    /** Stores this node's description, and returns false if access is denied. Blocks while the database does. */
     boolean describe() {
         described = tables.get().describe(own);
         return described;
@@ -93,7 +93,7 @@ public final class OtherNodes {
         update(shared.isEmpty() ? Set.of() : othersRunning(poll, now), now, afterLease);
     }
 
-    /** Takes a poll without a list of nodes: this node is not described yet, or the tables are too old. */
+    /** Takes a poll without a list of nodes: this node is not described yet, or may not read the list. */
     void notListed(long now) {
         described = false;
         listed = false;

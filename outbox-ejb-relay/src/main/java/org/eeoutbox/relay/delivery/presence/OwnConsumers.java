@@ -41,15 +41,10 @@ public record OwnConsumers(NodeDescription node, List<Subscription> subscription
      *
      * @param application the same for all releases of this application
      * @param configured whether that name is from the configuration
-     * @param parksForOtherNodes whether the application's set of defaults does
      * @param relayed the channels that the node's relay has
      */
     public static OwnConsumers of(
-            Collection<ConsumerChannel> channels,
-            String application,
-            boolean configured,
-            boolean parksForOtherNodes,
-            Set<String> relayed) {
+            Collection<ConsumerChannel> channels, String application, boolean configured, Set<String> relayed) {
         List<DescribedConsumer> described = new ArrayList<>();
         List<Subscription> subscriptions = new ArrayList<>();
         List<Interest> interests = new ArrayList<>();
@@ -64,10 +59,7 @@ public record OwnConsumers(NodeDescription node, List<Subscription> subscription
                 subscriptions.add(own);
                 if (channel.name().length() <= OutboxMessage.MAX_CHANNEL
                         && consumer.name().length() <= DescribedConsumer.MAX_NAME) {
-                    described.add(describe(
-                            consumer,
-                            application,
-                            parksForOtherNodes && own.parks() && relayed.contains(own.ownChannel())));
+                    described.add(describe(consumer, application, own.parks() && relayed.contains(own.ownChannel())));
                 }
             }
         }

@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.connector.AggregateGate;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
-import org.eeoutbox.spi.Utf8;
 
 /** Determines the aggregate of a received event, whether or not an outbox has produced it. */
 public final class Aggregates {

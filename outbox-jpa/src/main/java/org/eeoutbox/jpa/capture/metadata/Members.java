@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds the annotated fields and methods of event classes and value objects. */
 public final class Members {

@@ -19,8 +19,8 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.payload.WovenFields;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a member of an event as text, through the value objects that wrap it. Immutable. */

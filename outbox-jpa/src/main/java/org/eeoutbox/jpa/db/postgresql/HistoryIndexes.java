@@ -8,10 +8,9 @@ import java.util.Set;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.dialect.RetentionDialect.Runner;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
- * The look-up indexes of the history's partitions, from schema version 4. While a partition receives rows it has only a BRIN
+ * The look-up indexes of the history's partitions. While a partition receives rows it has only a BRIN
  * index, which costs a settlement almost nothing. It gets its B-trees once it has closed, when they can be built in one pass
  * without blocking relays. The default partition never closes, so it has them all the time.
  *
@@ -31,8 +30,7 @@ record HistoryIndexes(Runner transactions) {
     /** No privilege, a lock timeout, and a partition that has been dropped. {@code doctor} reports what stays missing. */
     private static final Set<String> SKIPPED = Set.of("42501", "55P03", "42P01");
 
-    private static final String DEFERRED =
-            "SELECT 1 FROM outbox_schema WHERE version = " + SchemaFeature.BRIN_HISTORY.version;
+    private static final String DEFERRED = "SELECT 1 FROM outbox_schema WHERE version = 4";
 
     private static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
             + " WHERE p.inhparent = to_regclass('outbox_published')";

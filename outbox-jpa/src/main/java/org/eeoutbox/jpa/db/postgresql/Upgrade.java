@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.eeoutbox.jpa.jdbc.Names;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.Scripts;
 
 /** Runs the scripts on tables that have several owners: the history is the relay's role's, and a partition may be its user's. */
@@ -29,7 +28,7 @@ final class Upgrade {
         requireOwnership(sql, scripts.names(), changedRelations(scripts, first));
         // Version 4 waits for the history's readers. It must not do so while it holds earlier versions' locks, which
         // block capture.
-        if (first < SchemaFeature.BRIN_HISTORY.version && !connection.getAutoCommit()) {
+        if (first < 4 && !connection.getAutoCommit()) {
             sql.execute(scripts.names().in("LOCK TABLE outbox_published IN ACCESS EXCLUSIVE MODE"));
         }
     }

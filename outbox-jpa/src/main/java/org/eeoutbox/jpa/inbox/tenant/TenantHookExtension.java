@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Tenants;
 
 /**

@@ -17,7 +17,6 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
@@ -25,7 +24,7 @@ import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** Writes an audit entry in the transaction of the operation that it records. Omits the columns that older tables lack. */
+/** Writes an audit entry in the transaction of the operation that it records. */
 public final class Audit {
 
     private static final int MAX_ACTOR = 255;
@@ -66,15 +65,15 @@ public final class Audit {
         columns.put("event_id", decision.eventId());
         columns.put("detail", ReleasedSentences.detail(decision.done(), decision.detail()));
         decision.skipped().ifPresent(copy -> copy.addTo(columns));
-        if (decision.originId().isPresent() && session.has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
+        if (decision.originId().isPresent()) {
             columns.put("origin_id", decision.originId().get());
         }
-        if (decision.discarded().isPresent() && session.has(SchemaFeature.AUDIT_OUTCOMES)) {
+        if (decision.discarded().isPresent()) {
             EventInfo event = decision.discarded().get();
             columns.put("event_type", event.type());
             ownSequence(event).ifPresent(sequence -> columns.put("event_sequence", sequence));
         }
-        if (decision.request().isPresent() && session.has(SchemaFeature.AUDIT_OUTCOMES)) {
+        if (decision.request().isPresent()) {
             columns.put("reprocess_id", decision.request().get().id().toString());
             columns.put("reprocess_consumer", decision.request().get().consumer());
         }
@@ -138,9 +137,7 @@ public final class Audit {
                 columns.put(column, Texts.storable(session.sql(), value, MAX_ORIGIN));
             }
         }
-        if (session.has(SchemaFeature.AUDIT_OUTCOMES)) {
-            columns.put("done", done);
-        }
+        columns.put("done", done);
         session.sql()
                 .update(
                         "INSERT INTO outbox_audit (at, " + String.join(", ", columns.keySet())

@@ -17,13 +17,12 @@ import org.eeoutbox.jpa.operations.tables.Cursor;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Page;
 
-/** Reads the audit log, on tables of any schema version. */
+/** Reads the audit log. */
 public record AuditLog(Session session) {
 
     public static final String TABLE = "outbox_audit";
@@ -32,9 +31,7 @@ public record AuditLog(Session session) {
     public List<AuditRecord> read(Fragment condition, int newest) throws SQLException {
         Sql sql = session.sql();
         String select = "SELECT id, at, actor, action, reason, channel, aggregatetype, aggregateid, event_id, detail"
-                + columns(SchemaFeature.SKIPPED_COPIES, "origin_source", "origin_sequence")
-                + columns(SchemaFeature.AUDIT_ORIGIN_IDS, "origin_id")
-                + columns(SchemaFeature.AUDIT_OUTCOMES, "done", "event_type", "event_sequence")
+                + ", origin_source, origin_sequence, origin_id, done, event_type, event_sequence"
                 + " FROM " + TABLE + " e";
         return sql.list(
                 this::map,
@@ -54,22 +51,16 @@ public record AuditLog(Session session) {
     }
 
     /** The condition that an operation on an event was not rejected. */
-    public String isDone() throws SQLException {
-        String bySentence = ReleasedSentences.IS_DONE;
-        return session.has(SchemaFeature.AUDIT_OUTCOMES) ? "COALESCE(done, " + bySentence + ")" : bySentence;
+    public String isDone() {
+        return "COALESCE(done, " + ReleasedSentences.IS_DONE + ")";
     }
 
     /** The requests to reprocess that have named an id and a consumer. Only the sentences of an earlier release's rows have those. */
     public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) throws SQLException {
-        Fragment named = ReleasedSentences.isReprocessing(id, consumer);
-        if (session.has(SchemaFeature.AUDIT_OUTCOMES)) {
-            named = Fragment.of(
-                            "reprocess_id = ? AND reprocess_consumer = ? OR reprocess_id IS NULL",
-                            id.toString(),
-                            consumer)
-                    .and(named)
-                    .parenthesized();
-        }
+        Fragment named = Fragment.of(
+                        "reprocess_id = ? AND reprocess_consumer = ? OR reprocess_id IS NULL", id.toString(), consumer)
+                .and(ReleasedSentences.isReprocessing(id, consumer))
+                .parenthesized();
         return read(Fragment.of("at >= ? AND action = 'reprocess'", since).and(named), OutboxInspection.MAX_PAGE)
                 .stream()
                 .map(AuditRecord::entry)
@@ -91,20 +82,11 @@ public record AuditLog(Session session) {
 
     /** For which consumer an event's parked copy was last discarded, and by whom, as the rest of a sentence about the event. */
     public Optional<String> describeDiscardOfCopy(UUID event) throws SQLException {
-        if (!session.has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
-            return Optional.empty();
-        }
         return lastDiscard(Fragment.of("origin_id = ? AND at >= ?", event.toString(), EventIds.earliest(event)))
                 .flatMap(discard -> discard.channel()
                         .flatMap(ParkingChannel::parse)
                         .map(parked -> "no longer waits for the consumer '" + parked.consumer() + "'"
                                 + ReleasedSentences.quote(discard)));
-    }
-
-    /** Selects NULL for the columns that the tables do not have yet. */
-    private String columns(SchemaFeature feature, String... names) throws SQLException {
-        String separator = session.has(feature) ? ", " : ", NULL AS ";
-        return separator + String.join(separator, names);
     }
 
     private AuditRecord map(ResultSet row) throws SQLException {

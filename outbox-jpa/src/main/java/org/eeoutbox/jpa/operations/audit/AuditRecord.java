@@ -10,8 +10,8 @@ import org.eeoutbox.operations.AuditEntry;
  *
  * @param done false if the operation was rejected
  * @param discarded what a discard has deleted
- * @param originId the id of a copy's original, from schema version 6
- * @param origin that original's source and sequence, for a skip or a discard from schema version 5
+ * @param originId the id of a copy's original; not in rows from before schema version 6
+ * @param origin that original's source and sequence, for a skip or a discard; not in rows from before schema version 5
  */
 public record AuditRecord(
         AuditEntry entry,

@@ -10,7 +10,6 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +24,10 @@ public record SkippedCopy(OptionalLong sequence, Optional<Position> origin) {
 
     /**
      * What to record of an event that is about to be skipped or discarded. Empty if it is no copy or only a request to reprocess,
-     * if the tables are too old, or if the record would not identify the producer's event.
+     * or if the record would not identify the producer's event.
      */
     public static Optional<SkippedCopy> of(Session session, EventInfo event) throws SQLException {
-        if (!Copies.isCopy(event) || !session.has(SchemaFeature.SKIPPED_COPIES)) {
+        if (!Copies.isCopy(event)) {
             return Optional.empty();
         }
         Map<String, String> headers = session.events().headers(event.id());

@@ -12,7 +12,6 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.operations.EventCriteria;
@@ -103,13 +102,7 @@ public final class BulkRetry {
     }
 
     private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
-        String text =
-                "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
-                        + NOT_PARKED;
-        if (criteria.consumer().isPresent() && !session.has(SchemaFeature.FAILED_CONSUMER)) {
-            return text
-                    + " On this schema version a consumer matches only parked events, so select the others by their channel.";
-        }
-        return text;
+        return "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
+                + NOT_PARKED;
     }
 }

@@ -24,7 +24,6 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
@@ -78,7 +77,7 @@ public final class CatchUp {
         selected.forEach(criteria::type); // Rejects a text that no database can compare.
         CatchUpSupport support = operator.run("find the consumer", session -> {
             requireInbox(session.sql());
-            return requireSafeNodes(session);
+            return CatchUpSupport.read(session.sql(), channel, consumer);
         });
         List<String> types = operator.run(
                 "find the consumer's types", session -> new RolloutTable(session.sql()).types(channel, consumer));
@@ -110,9 +109,6 @@ public final class CatchUp {
     }
 
     private void requireInbox(Sql sql) throws SQLException {
-        if (!SchemaFeature.AUDIT_OUTCOMES.isInstalled(sql)) {
-            throw new OutboxOperationException(SchemaFeature.AUDIT_OUTCOMES.neededFor("Catching up"));
-        }
         ConsumerDirectory.Entry served = new ConsumerDirectory(sql)
                 .runningOnRelays().stream()
                         .filter(each ->
@@ -128,20 +124,6 @@ public final class CatchUp {
                     + "' has run without @Idempotent or with a @Fallback, so the inbox does not show which events it has missed."
                     + " Find the events that have had no effect, and reprocess each.");
         }
-    }
-
-    /** Releases up to 8 are recognised by their not recording a broker's consumers in outbox_rollout. */
-    private CatchUpSupport requireSafeNodes(Session session) throws SQLException {
-        CatchUpSupport support = CatchUpSupport.read(session.sql(), channel, consumer);
-        boolean readsBroker = session.consumers().subscriptions().stream()
-                .anyMatch(row -> row.subscription().ownChannel().equals(ownChannel)
-                        && !row.subscription().local());
-        if (!support.running() && readsBroker && new RolloutTable(session.sql()).lacks(channel, consumer)) {
-            throw new OutboxOperationException(
-                    "Only nodes of release 8 or earlier have the consumer '" + consumer
-                            + "'. They would process an event twice if the broker still delivers it. Upgrade them, and run this again.");
-        }
-        return support;
     }
 
     /** The oldest missed event is checked first, so a refusal comes before any request is stored. */

@@ -12,7 +12,6 @@ import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.presence.ReportTable;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
@@ -53,9 +52,6 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
     }
 
     private Outcome removeReports(Session session) throws SQLException {
-        if (!session.has(SchemaFeature.REPORTS)) {
-            return new Outcome(false, SchemaFeature.REPORTS.neededFor("Forgetting a consumer"));
-        }
         ReportTable table = new ReportTable(session.sql());
         NodeReports reports = table.read();
         String name = Parking.channel(channel, consumer);
@@ -76,9 +72,6 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
     }
 
     private Outcome decide(Session session, boolean paused) throws SQLException {
-        if (!session.has(SchemaFeature.PAUSES)) {
-            return new Outcome(false, SchemaFeature.PAUSES.neededFor("Pausing a consumer"));
-        }
         SubscriptionTable table = new SubscriptionTable(session.sql());
         List<Row> all = table.all();
         Optional<Row> found = all.stream()
@@ -102,16 +95,13 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 ? ""
                 : " No node has reported this consumer in the last " + Liveness.CONSUMER_VALIDITY.toMinutes()
                         + " minutes.";
-        String oldNodes = paused && SchemaFeature.PAUSES.cameByUpgrade(session.sql())
-                ? " Nodes of release 5 and earlier ignore the pause."
-                : "";
         String channelPaused = !paused && session.isRelayPaused(channel)
                 ? " The channel itself is still paused, so new events wait until you resume that too."
                 : "";
         return new Outcome(
                 true,
                 state + " now. " + (paused ? afterPause(found.get(), others) : afterResume(found.get(), others))
-                        + oldNodes + channelPaused + idle);
+                        + channelPaused + idle);
     }
 
     private boolean isOfChannel(Row row) {
@@ -127,7 +117,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                 .collect(joining(", "));
         return "No node has reported a consumer '" + consumer + "' of the channel '" + channel + "'. "
                 + (known.isEmpty()
-                        ? "Nodes report their consumers to the default store, within a minute of a migration. If you"
+                        ? "Nodes report their consumers to the default store. If you"
                                 + " use the roles, run the SQL from 'outboxctl schema print --roles' again."
                         : "Known consumers: " + known + ".");
     }

@@ -16,6 +16,7 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -29,7 +30,6 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
@@ -38,7 +38,6 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Outcome;
-import org.eeoutbox.spi.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a consumer can process an event again, and stores the {@link ReprocessRequest}. Used for one transaction. */
@@ -99,9 +98,6 @@ public final class Reprocess {
     private Decision decide() throws SQLException {
         EventInfo given = session.events().anywhere(id).map(LocatedEvent::info).orElse(null);
         try {
-            if (!SchemaFeature.CONSUMERS.isInstalled(sql)) {
-                throw new Refusal(SchemaFeature.CONSUMERS.neededFor("Reprocessing"));
-            }
             List<Entry> consumers = consumers();
             EventInfo source = source(given, consumers);
             return request(source, consumerOf(source, consumers), given == null ? source : given);

@@ -6,7 +6,6 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
@@ -72,7 +71,6 @@ public final class StoreActions {
     /** Moves all sequences above those lost in a restore. Changes two rows; each counter follows at its next event. */
     public static Outcome restartSequences(Operator operator, Intent intent) {
         return operator.run("restart the sequences", intent.dryRun(), session -> {
-            SchemaFeature.SEQUENCE_FLOORS.require(session.sql(), "Restarting sequences");
             String result = "Every aggregate continues at sequence " + SequenceFloor.restart(session.sql())
                     + ". Stored events keep their sequences.";
             Audit.write(session, "restart-sequences", intent, new Decision(/* done= */ true, result, null, null));

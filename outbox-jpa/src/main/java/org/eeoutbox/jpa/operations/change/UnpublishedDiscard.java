@@ -27,7 +27,6 @@ import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
-import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.state.QueueRemoval;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
@@ -169,7 +168,7 @@ public final class UnpublishedDiscard {
                 reasons.add("published meanwhile");
             }
         }
-        boolean excused = Copies.isCopy(shard.channel()) && SkippedCopies.canBeRecorded(session.sql());
+        boolean excused = Copies.isCopy(shard.channel());
         return new Step(end, deleted, reasons, excused ? 0 : result.gaps());
     }
 
@@ -239,7 +238,7 @@ public final class UnpublishedDiscard {
         if (gaps > 0) {
             notes.add("Aggregates that lose their newest event but keep an earlier unpublished one: " + gaps + "."
                     + " The next event that each of them fires follows a gap (OUTBOX-301), so order=reject rejects it."
-                    + " From schema version 7, a consumer that parks this channel's events in this database accepts it at its retry."
+                    + " A consumer that parks this channel's events in this database accepts it at its retry."
                     + " Any other needs order=warn, or a repair of its parked event.");
         }
         ChannelConsumers consumers = ChannelConsumers.read(session);

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
@@ -62,8 +61,7 @@ final class ErasureSteps {
 
     /** Raising the floor for the first time changes the numbering of all new aggregates, which one erasure should not. */
     boolean isFloorInUse() {
-        return run(session -> SchemaFeature.SEQUENCE_FLOORS.isInstalled(session.sql())
-                && SequenceFloor.START.read(session.sql()) > 0);
+        return run(session -> SequenceFloor.START.read(session.sql()) > 0);
     }
 
     /** Lets new counters start above a sequence whose counter is about to be erased. */

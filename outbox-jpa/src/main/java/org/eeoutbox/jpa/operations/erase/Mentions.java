@@ -91,8 +91,8 @@ final class Mentions {
         return misspelt;
     }
 
-    private Source errorsOf(StateTable table, boolean traces) {
-        List<String> columns = traces ? List.of("error", DiagnosisColumns.STACK_TRACE) : List.of("error");
+    private Source errorsOf(StateTable table) {
+        List<String> columns = List.of("error", DiagnosisColumns.STACK_TRACE);
         return new Source(
                 table.tableName() + ".error", table.tableName(), columns, Fragment.of(OF_OTHERS, id, plainId));
     }
@@ -110,11 +110,8 @@ final class Mentions {
     private Map<String, Long> visit(boolean redact) {
         Map<String, Long> counts = new TreeMap<>();
         Source audit = operator.run("find mentions of the aggregate", session -> audit(session.sql()));
-        boolean traces = operator.run(
-                "find mentions of the aggregate",
-                session -> new DiagnosisColumns(session.sql()).existing().contains(DiagnosisColumns.STACK_TRACE));
-        for (Source source :
-                List.of(errorsOf(StateTable.WAITING, traces), errorsOf(StateTable.QUARANTINED, traces), audit)) {
+
+        for (Source source : List.of(errorsOf(StateTable.WAITING), errorsOf(StateTable.QUARANTINED), audit)) {
             List<Row> page = List.of();
             do {
                 UUID after = page.isEmpty() ? null : page.get(page.size() - 1).id();

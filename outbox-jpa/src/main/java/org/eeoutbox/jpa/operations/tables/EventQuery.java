@@ -11,7 +11,6 @@ import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
@@ -103,7 +102,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         StateTable table = StateTable.of(criteria.state());
         Fragment select = Fragment.of("SELECT DISTINCT e.channel FROM " + table.tableName() + " e");
         return operator.run("find the events' channels", session -> {
-            Fragment whole = condition.and(byConsumer(session, recordsConsumer(session, table)));
+            Fragment whole = condition.and(byConsumer(session, table.hasFailures()));
             return session.sql().strings(select.where(whole)).stream().sorted().toList();
         });
     }
@@ -116,17 +115,10 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
         StateTable table = StateTable.of(criteria.state());
         return operator.run(criteria.isScheduled() ? "find scheduled events" : "find events", session -> {
-            boolean withConsumer = recordsConsumer(session, table);
-            Fragment whole = condition.and(byConsumer(session, withConsumer));
+            Fragment whole = condition.and(byConsumer(session, table.hasFailures()));
             return HistoryLookUp.runIf(
-                    isHistory() && byKey,
-                    session.sql(),
-                    sql -> session.events().listed(table, whole, order(), limit, withConsumer));
+                    isHistory() && byKey, session.sql(), sql -> session.events().listed(table, whole, order(), limit));
         });
-    }
-
-    private static boolean recordsConsumer(Session session, StateTable table) throws SQLException {
-        return table.hasFailures() && session.has(SchemaFeature.FAILED_CONSUMER);
     }
 
     /** The part of the criteria that depends on which channels hold parked events. */

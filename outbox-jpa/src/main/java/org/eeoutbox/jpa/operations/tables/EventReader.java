@@ -49,11 +49,11 @@ public record EventReader(Sql sql) {
 
     /**
      * Lists the newest rows with their links. The block comes from the same statement, or an event that has just been
-     * unblocked would seem to be skipped. {@code withConsumer} says whether the tables record which consumer has failed.
+     * unblocked would seem to be skipped.
      */
-    public List<LinkedRow> linked(StateTable table, Fragment condition, int newest, boolean withConsumer)
-            throws SQLException {
+    public List<LinkedRow> linked(StateTable table, Fragment condition, int newest) throws SQLException {
         boolean live = table != StateTable.PUBLISHED;
+        boolean withConsumer = table.hasFailures();
         String links = links(withConsumer);
         if (live) {
             String block = " FROM outbox_blocked b WHERE b.channel = e.channel AND b.aggregatetype = e.aggregatetype"
@@ -75,8 +75,9 @@ public record EventReader(Sql sql) {
     }
 
     /** The rows of {@link #list}, each with the names of its event and its consumer. */
-    List<Map.Entry<LocatedEvent, ListedEvent>> listed(
-            StateTable table, Fragment condition, String order, int limit, boolean withConsumer) throws SQLException {
+    List<Map.Entry<LocatedEvent, ListedEvent>> listed(StateTable table, Fragment condition, String order, int limit)
+            throws SQLException {
+        boolean withConsumer = table.hasFailures();
         String error = sql.syntax().prefix(WHOLE_ERROR, EventInfo.Failure.LISTED_ERROR);
         return sql.list(
                 row -> {

@@ -23,7 +23,7 @@ import org.eeoutbox.operations.ListedEvent;
  * @param headers those of a copy, which say what it is a copy of; none for other events. They must not reach a viewer
  * @param heldAt the event that blocked its aggregate when the row was read
  * @param heldSequence that event's sequence
- * @param failedConsumer whose error the row has, from schema version 7
+ * @param failedConsumer whose error the row has
  */
 public record LinkedRow(
         EventInfo info,

@@ -12,7 +12,6 @@ import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
@@ -37,7 +36,6 @@ public final class Session {
     private final Map<ShardId, Transitions> shards = new HashMap<>();
     private final ActionLog log = new ActionLog();
     private final ConsumerDirectory consumers;
-    private int version;
 
     Session(Sql sql, Operator operator) {
         this.sql = sql;
@@ -75,15 +73,6 @@ public final class Session {
     /** Whether the tables have tenants' events. */
     public boolean hasTenants() throws SQLException {
         return operator.withTenants() || TenantUse.isInSample(sql);
-    }
-
-    /** Whether the tables have a feature. Each transaction asks again, since they are migrated while nodes run. */
-    public boolean has(SchemaFeature wanted) throws SQLException {
-        if (version == 0) {
-            version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
-                    .orElseThrow();
-        }
-        return version >= wanted.version;
     }
 
     /** The caller holds the shard's lock. One instance per shard, because it limits the rows that a transaction moves. */

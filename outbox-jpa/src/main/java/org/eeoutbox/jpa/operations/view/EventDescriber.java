@@ -29,7 +29,6 @@ import org.eeoutbox.jpa.operations.view.InboxEvidence.Absent;
 import org.eeoutbox.jpa.operations.view.InboxEvidence.Doubtful;
 import org.eeoutbox.jpa.operations.view.InboxEvidence.Finding;
 import org.eeoutbox.jpa.operations.view.InboxEvidence.Processed;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AggregateView;
 import org.eeoutbox.operations.ConsumerView;
@@ -165,7 +164,7 @@ final class EventDescriber {
                 .map(LinkedRow::info)
                 .filter(EventInfo::hasFailed)
                 .toList();
-        if (failed.isEmpty() || !lookup.session().has(SchemaFeature.STACK_TRACES)) {
+        if (failed.isEmpty()) {
             return;
         }
         if (failed.size() > MAX_STACK_TRACES) {

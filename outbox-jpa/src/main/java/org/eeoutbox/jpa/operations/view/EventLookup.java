@@ -19,7 +19,6 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * One read-only transaction that looks events up by their indexes, and does without the tables that its database user may not
@@ -102,8 +101,8 @@ final class EventLookup {
     }
 
     List<LinkedRow> events(StateTable table, Fragment condition, int newest) throws SQLException {
-        boolean withConsumer = table.hasFailures() && session.has(SchemaFeature.FAILED_CONSUMER);
-        return read(table.tableName(), () -> session.events().linked(table, condition, newest, withConsumer));
+
+        return read(table.tableName(), () -> session.events().linked(table, condition, newest));
     }
 
     List<AuditRecord> audit(Fragment condition, int newest) throws SQLException {

@@ -22,7 +22,6 @@ import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventView;
@@ -132,11 +131,9 @@ public final class EventSearch {
 
     /** Whether an operation on a copy was recorded without its original's id, so that only the history can tell. */
     private boolean hasUnlinkedActions(UUID event) throws SQLException {
-        Fragment condition =
-                Fragment.of("at >= ? AND event_id IS NOT NULL AND " + Copies.MAY_BE_COPY, EventIds.earliest(event));
-        if (lookup.session().has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
-            condition = condition.and("origin_id IS NULL");
-        }
+        Fragment condition = Fragment.of(
+                        "at >= ? AND event_id IS NOT NULL AND " + Copies.MAY_BE_COPY, EventIds.earliest(event))
+                .and("origin_id IS NULL");
         return !lookup.audit(condition, 1).isEmpty();
     }
 
@@ -167,9 +164,7 @@ public final class EventSearch {
                                 .and(Copies.of(id))));
             }
         }
-        if (lookup.session().has(SchemaFeature.AUDIT_ORIGIN_IDS)) {
-            found.addAll(audited(Fragment.of("origin_id = ?", id)));
-        }
+        found.addAll(audited(Fragment.of("origin_id = ?", id)));
         if (uuid != null && found.isEmpty()) {
             found.addAll(audited(Fragment.of("event_id = ? AND at >= ?", uuid, EventIds.earliest(uuid))));
         }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.ReceivedEvent;
+import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -23,7 +24,6 @@ import org.eeoutbox.jpa.operations.tables.TenantRows;
 import org.eeoutbox.operations.AggregateRef;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.SearchResult;
-import org.eeoutbox.spi.Utf8;
 
 /** Looks up a text that may be the id of an aggregate of any type, or of an event. */
 public final class IdSearch {

@@ -12,7 +12,7 @@ import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 
 /**
- * Finds the consumers of a channel. From schema version 6, relays register those that they can call. Otherwise only a consumer
+ * Finds the consumers of a channel. Relays register those that they can call. Otherwise only a consumer
  * that parks shows its channel.
  */
 final class Subscriptions {

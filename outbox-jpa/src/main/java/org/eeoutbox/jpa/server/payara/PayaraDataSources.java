@@ -23,10 +23,10 @@ import javax.sql.DataSource;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.eeoutbox.jpa.wiring.stores.Lazy;
-import org.eeoutbox.spi.ApplicationLoader;
 
 /**
  * Decides which non-XA data source takes part in a consumer's transaction, since Payara enlists only one.

@@ -12,25 +12,19 @@ import org.eeoutbox.jpa.dialect.InboxDialect.SequenceKey;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.AggregateKey;
 
 /**
  * Finds out whether a parked copy's predecessor was skipped or discarded, so that the inbox need not wait for it.
  *
- * <p>From schema version 5, the operation's audit row identifies the producer's event, so only its direct successor may
- * follow the gap. Other skips show only as a gap in the sequence of the copies, and then the next copy is accepted,
+ * <p>The operation's audit row identifies the producer's event, so only its direct successor may
+ * follow the gap. Other skips, and those from before schema version 5, show only as a gap in the sequence of the copies, and then the next copy is accepted,
  * whichever event it is.
  *
  * <p>There is no audit row after {@code on-quarantine=skip}, or after the audit log's retention. The inbox also accepts the
  * successor of an event that {@code on-failure=skip} has dropped.
  */
 public record SkippedCopies(Sql sql, OutboxEvent copy) {
-
-    /** Whether outbox_audit has the columns that identify a skipped copy. */
-    public static boolean canBeRecorded(Sql sql) throws SQLException {
-        return SchemaFeature.SKIPPED_COPIES.isInstalled(sql);
-    }
 
     /**
      * Returns an event's source as outbox_audit stores it. The aggregate's id is masked, since an erasure would not
@@ -51,9 +45,6 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
             return false;
         }
         long skipped = skippedJustBefore();
-        if (!canBeRecorded(sql)) {
-            return skipped > 0;
-        }
         return !areRecorded(skipped)
                 || ((isRecorded(position) || isDiscardedForAll(position))
                         && !isEarlierParked(event, position, consumer));
@@ -103,7 +94,6 @@ public record SkippedCopies(Sql sql, OutboxEvent copy) {
         AggregateKey key = aggregate();
         ParkingChannel parked = ParkingChannel.parse(key.channel()).orElse(null);
         return parked != null
-                && SchemaFeature.AUDIT_OUTCOMES.isInstalled(sql)
                 && sql.exists(Fragment.of("SELECT id FROM outbox_audit")
                         .where(AggregateClause.of(parked.channel(), key.type(), key.id()))
                         .and(

@@ -14,7 +14,6 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ public final class ConsumerDirectory {
         if (relayed == null) {
             Sql.Work<Optional<Set<String>>> read = any -> Optional.of(
                     runningOnRelays().stream().map(Entry::ownChannel).collect(Collectors.toSet()));
-            Optional<Set<String>> names = SchemaFeature.CONSUMERS.ifUsable(sql, read, Optional.empty());
+            Optional<Set<String>> names = sql.unlessDenied(read, Optional.empty());
             relayed = name -> names.map(all -> all.contains(name) ? Liveness.RUNNING : Liveness.STOPPED)
                     .orElse(Liveness.UNKNOWN);
         }
@@ -73,18 +72,16 @@ public final class ConsumerDirectory {
         return ofRelays().stream().filter(Entry::running).toList();
     }
 
-    /** The consumers that relays have ever had, in order; none on old tables. Throws if the table may not be read. */
+    /** The consumers that relays have ever had, in order. Throws if the table may not be read. */
     public List<Entry> ofRelays() throws SQLException {
         if (ofRelays == null) {
-            ofRelays = SchemaFeature.CONSUMERS.isInstalled(sql) ? readRelays() : List.of();
+            ofRelays = readRelays();
         }
         return ofRelays;
     }
 
     private List<Entry> readRelays() throws SQLException {
-        String types = SchemaFeature.CONSUMER_TYPES.isInstalled(sql)
-                ? "CASE WHEN types_seen_at = seen_at THEN types END"
-                : "NULL";
+
         Instant now = sql.now();
         return sql.list(
                 row -> {
@@ -98,19 +95,19 @@ public final class ConsumerDirectory {
                             row.getBoolean("idempotent"),
                             row.getString("types"));
                 },
-                "SELECT channel, consumer, idempotent, seen_at, " + types
+                "SELECT channel, consumer, idempotent, seen_at, CASE WHEN types_seen_at = seen_at THEN types END"
                         + " AS types FROM outbox_consumer ORDER BY channel, consumer");
     }
 
-    /** The consumers that can be paused; none if the tables are too old, or may not be read. */
+    /** The consumers that can be paused; none if the table may not be read. */
     public List<SubscriptionTable.Row> subscriptions() throws SQLException {
         if (subscriptions == null) {
-            subscriptions = SchemaFeature.PAUSES.ifUsable(sql, any -> new SubscriptionTable(sql).all(), List.of());
+            subscriptions = sql.unlessDenied(any -> new SubscriptionTable(sql).all(), List.of());
         }
         return subscriptions;
     }
 
-    /** All readable registrations, often two of a consumer. Only the default store has subscriptions, and nodes of release 5 write none. */
+    /** All readable registrations, often two of a consumer. Only the default store has subscriptions. */
     public List<Entry> all() throws SQLException {
         List<Entry> all = new ArrayList<>(sql.unlessDenied(any -> ofRelays(), List.of()));
         for (SubscriptionTable.Row row : subscriptions()) {
@@ -127,14 +124,14 @@ public final class ConsumerDirectory {
         return all;
     }
 
-    /** What the nodes report now; nothing if the tables are too old, or may not be read. */
+    /** What the nodes report now; nothing if the tables may not be read. */
     public NodeReports reports() throws SQLException {
-        return SchemaFeature.REPORTS.ifUsable(sql, any -> new ReportTable(sql).read(), NodeReports.NONE);
+        return sql.unlessDenied(any -> new ReportTable(sql).read(), NodeReports.NONE);
     }
 
     /** The last reports of the consumers that no node runs. Every node asks, so all reports are read only if there may be one. */
     public List<ConsumerReport> missing() throws SQLException {
-        if (!SchemaFeature.REPORTS.ifUsable(sql, any -> new ReportTable(sql).hasConsumerWithoutNode(), false)) {
+        if (!sql.unlessDenied(any -> new ReportTable(sql).hasConsumerWithoutNode(), false)) {
             return List.of();
         }
         NodeReports reports = reports();

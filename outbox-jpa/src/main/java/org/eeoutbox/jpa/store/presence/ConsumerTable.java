@@ -16,7 +16,6 @@ import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
@@ -28,10 +27,7 @@ public final class ConsumerTable {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
 
-    /**
-     * The delay before a failed renewal is retried. The tables may be migrated, or privileges granted, while the relay
-     * runs.
-     */
+    /** The delay before a failed renewal is retried. Privileges may be granted while the relay runs. */
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     private final LongSupplier clock;
@@ -82,26 +78,21 @@ public final class ConsumerTable {
         }
         dueAt = now + RETRY.toNanos();
         try {
-            if (relay.commit(sql -> write(sql))) {
-                dueAt = now + Liveness.CONSUMER_RENEWAL.toNanos();
-            }
+            relay.commit(this::write);
+            dueAt = now + Liveness.CONSUMER_RENEWAL.toNanos();
         } catch (SQLException e) {
             LOG.log(System.Logger.Level.DEBUG, "Could not record this application's consumers.", e);
         }
     }
 
-    /** Inserts or updates the row of each consumer. Returns false if the schema is too old to have outbox_consumer. */
+    /** Inserts or updates the row of each consumer.  */
     private boolean write(Sql sql) throws SQLException {
-        if (!SchemaFeature.CONSUMERS.isInstalled(sql)) {
-            return false;
-        }
         String update = "UPDATE outbox_consumer SET idempotent = ?, seen_at = CURRENT_TIMESTAMP"
                 + " WHERE channel = ? AND consumer = ?";
         String insert = "INSERT INTO outbox_consumer (idempotent, channel, consumer, seen_at)"
                 + " VALUES (?, ?, ?, CURRENT_TIMESTAMP)";
         String withTypes =
                 "UPDATE outbox_consumer SET types = ?, types_seen_at = seen_at WHERE channel = ? AND consumer = ?";
-        boolean hasTypes = SchemaFeature.CONSUMER_TYPES.isInstalled(sql);
         for (ServedConsumer each : own) {
             if (each.idempotent()) {
                 CatchUpSupport.renew(
@@ -111,7 +102,7 @@ public final class ConsumerTable {
                 sql.update(insert, each.idempotent(), each.channel(), each.name());
             }
             Set<String> taken = types.get(each);
-            if (hasTypes && taken != null) {
+            if (taken != null) {
                 sql.update(withTypes, String.join("\n", new TreeSet<>(taken)), each.channel(), each.name());
             }
         }

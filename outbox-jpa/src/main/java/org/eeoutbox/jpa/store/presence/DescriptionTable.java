@@ -24,7 +24,6 @@ import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Texts;
 
 /** The statements on outbox_node_consumer, whose columns v10.sql explains. */
@@ -81,7 +80,7 @@ record DescriptionTable(Sql sql) {
 
     /** Returns all descriptions by node; none if the table is missing or may not be read. */
     Map<UUID, NodeDirectory.Entry> all() throws SQLException {
-        return SchemaFeature.DESCRIPTIONS.ifUsable(sql, any -> read(Fragment.EMPTY), Map.of());
+        return sql.unlessDenied(any -> read(Fragment.EMPTY), Map.of());
     }
 
     Map<UUID, NodeDirectory.Entry> read(Fragment condition) throws SQLException {

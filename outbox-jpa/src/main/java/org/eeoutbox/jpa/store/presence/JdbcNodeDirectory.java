@@ -17,7 +17,6 @@ import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /** Joins the nodes' descriptions in outbox_node_consumer with their heartbeats in outbox_node, and with the consumers' pauses. */
 public final class JdbcNodeDirectory implements NodeDirectory {
@@ -25,7 +24,6 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     private static final String FAILURE = "Cannot use the list of nodes";
 
     private final SqlRunner runner;
-    private volatile boolean hasPauses;
 
     public JdbcNodeDirectory(SqlRunner runner) {
         this.runner = runner;
@@ -39,7 +37,7 @@ public final class JdbcNodeDirectory implements NodeDirectory {
             table.add(node);
             return true;
         };
-        return runner.commit(FAILURE, sql -> SchemaFeature.DESCRIPTIONS.ifUsable(sql, write, false));
+        return runner.commit(FAILURE, sql -> sql.unlessDenied(write, false));
     }
 
     @Override
@@ -89,17 +87,8 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     }
 
     @Override
-    public boolean isOffered(String channel) {
-        return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).runningOnRelays()).stream()
-                .anyMatch(each -> each.ownChannel().equals(channel));
-    }
-
-    @Override
-    public Optional<Set<String>> paused() {
-        return runner.read(FAILURE, sql -> {
-            hasPauses = hasPauses || SchemaFeature.PAUSES.isInstalled(sql);
-            return hasPauses ? Optional.of(new SubscriptionTable(sql).paused()) : Optional.empty();
-        });
+    public Set<String> paused() {
+        return runner.read(FAILURE, sql -> new SubscriptionTable(sql).paused());
     }
 
     @Override
@@ -111,9 +100,7 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     }
 
     @Override
-    public Optional<CallJournal> journal() {
-        return runner.read(FAILURE, SchemaFeature.CRASH_JOURNAL::isInstalled)
-                ? Optional.of(new JdbcCallJournal(runner))
-                : Optional.empty();
+    public CallJournal journal() {
+        return new JdbcCallJournal(runner);
     }
 }

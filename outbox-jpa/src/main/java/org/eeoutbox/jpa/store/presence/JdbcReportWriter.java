@@ -14,7 +14,6 @@ import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +50,6 @@ public final class JdbcReportWriter implements ReportWriter {
 
     @Override
     public List<Conflict> write(NodeReport report) {
-        if (written == null && !runner.read(FAILURE, sql -> SchemaFeature.REPORTS.isInstalled(sql))) {
-            return List.of();
-        }
         Optional<List<Conflict>> renewed = renewIfUnchanged(report);
         List<Conflict> conflicts = renewed.isPresent() ? renewed.get() : replace(report);
         cleanUpIfDue();

@@ -33,7 +33,7 @@ public final class NodeReports {
     /** How long a node that is gone stays in the list, unless it was the last to run a consumer. */
     private static final Duration LISTED = Duration.ofMinutes(10);
 
-    /** A running node with consumers of these channels that writes no report, such as one of release 8 or 9. */
+    /** A running node with consumers of these channels that writes no report, as when its roles have not been renewed. */
     public record Unreported(UUID id, List<String> channels, Instant seenAt) {}
 
     /** A consumer on one node. */
@@ -206,7 +206,7 @@ public final class NodeReports {
     }
 
     /**
-     * Decides for nodes without a description, as before schema version 10, by whether one has the other's remaining consumers
+     * Decides for nodes without a description by whether one has the other's remaining consumers
      * or its local channel. Publishing a broker's channel is not enough, since its producer may share the tables.
      */
     private boolean hasTakenOver(NodeReport node, OnNode last) {

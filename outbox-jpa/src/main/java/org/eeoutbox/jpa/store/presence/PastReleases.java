@@ -14,7 +14,6 @@ import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeDirectory.TypeUse;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * What the tables remember of releases that no longer run, whose scheduled events may become due months later.
@@ -31,7 +30,7 @@ record PastReleases(Sql sql) {
                 row.getString("type"),
                 requireNonNull(sql.instant(row, "seen_at")).plus(Liveness.CONSUMER_VALIDITY));
         String query = "SELECT consumer, type, seen_at FROM outbox_rollout WHERE channel = ? ORDER BY consumer";
-        return SchemaFeature.ROLLOUTS.ifUsable(sql, any -> sql.list(mapper, query, channel), List.of());
+        return sql.unlessDenied(any -> sql.list(mapper, query, channel), List.of());
     }
 
     List<DescribedConsumer> consumersOf(String channel) throws SQLException {

@@ -38,7 +38,7 @@ final class ReaderGroups {
     /** By group. A node's consumers of one channel share their partitions, so one report stands for them all. */
     private final Map<String, Map<Reader, OnNode>> members = new HashMap<>();
 
-    /** The channels that a node without a description reads, such as one of release 10. */
+    /** The channels that a node without a description reads. */
     private final Set<String> undescribed = new HashSet<>();
 
     ReaderGroups(Instant now, Collection<NodeDirectory.Entry> descriptions, List<OnNode> reports) {

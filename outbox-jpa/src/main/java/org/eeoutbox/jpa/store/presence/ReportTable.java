@@ -30,7 +30,6 @@ import org.eeoutbox.internal.report.ReportWriter.Conflict;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +46,8 @@ public record ReportTable(Sql sql) {
     private static final String NODE_COLUMNS = "node, node_name, started_at, stopped, seen_at, channel, consumer, ";
     private static final String CONSUMER_COLUMNS =
             "reception, lag_records, lag_seconds, retry_seconds, call_method, call_seconds,"
-                    + " call_expected, stopping_calls, busiest, diverted, failure_class, failure_sql_state";
-    private static final String COLUMNS_OF_TEN = ", bottleneck, partitions_held, partitions_total";
-    private static final String NULLS_BEFORE_TEN =
-            ", NULL AS bottleneck, NULL AS partitions_held, NULL AS partitions_total";
+                    + " call_expected, stopping_calls, busiest, diverted, failure_class, failure_sql_state,"
+                    + " bottleneck, partitions_held, partitions_total";
 
     /** Replaces a node's rows in the caller's transaction, and returns their number. Leaves out names that do not fit. */
     int replace(NodeReport report, Instant startedAt) throws SQLException {
@@ -64,23 +61,22 @@ public record ReportTable(Sql sql) {
                             failure == null ? null : text(failure.exception()))
                     .toArray());
         }
-        boolean hasTen = SchemaFeature.DESCRIPTIONS.isInstalled(sql);
         List<Object[]> consumers = new ArrayList<>();
         for (ConsumerReport each : report.consumers()) {
             if (each.channel().length() <= OutboxMessage.MAX_CHANNEL
                     && each.consumer().length() <= MAX_TEXT) {
-                consumers.add(values(each, hasTen).toArray());
+                consumers.add(values(each).toArray());
             }
         }
         Fragment node =
                 Fragment.of("(?, ?, ?, ?, CURRENT_TIMESTAMP, ", report.id(), text(report.name()), startedAt, false);
         remove(List.of(report.id()));
         insert(node, "destination, failure_class", channels);
-        insert(node, CONSUMER_COLUMNS + (hasTen ? COLUMNS_OF_TEN : ""), consumers);
+        insert(node, CONSUMER_COLUMNS, consumers);
         return channels.size() + consumers.size();
     }
 
-    private List<@Nullable Object> values(ConsumerReport report, boolean hasTen) throws SQLException {
+    private List<@Nullable Object> values(ConsumerReport report) throws SQLException {
         Intake intake = report.intake();
         Calls calls = report.calls();
         LongCall call = calls.longest();
@@ -100,12 +96,10 @@ public record ReportTable(Sql sql) {
                 calls.diverted(),
                 failure == null ? null : text(failure.exception()),
                 failure == null ? null : failure.sqlState()));
-        if (hasTen) {
-            PartitionShare share = intake.partitions();
-            values.add(calls.bottleneck().name());
-            values.add(share == null ? null : share.held());
-            values.add(share == null ? null : share.total());
-        }
+        PartitionShare share = intake.partitions();
+        values.add(calls.bottleneck().name());
+        values.add(share == null ? null : share.held());
+        values.add(share == null ? null : share.total());
         return values;
     }
 
@@ -198,7 +192,6 @@ public record ReportTable(Sql sql) {
         sql.forEach(
                 row -> add(row, nodes),
                 "SELECT " + NODE_COLUMNS + CONSUMER_COLUMNS
-                        + (SchemaFeature.DESCRIPTIONS.isInstalled(sql) ? COLUMNS_OF_TEN : NULLS_BEFORE_TEN)
                         + ", destination FROM outbox_report ORDER BY started_at, channel, consumer");
         List<NodeReports.Unreported> others = new ArrayList<>(sql.list(
                 row -> new NodeReports.Unreported(

@@ -11,7 +11,6 @@ import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 
 /**
  * Logs when a foreign member takes partitions of one of this node's Kafka groups. The status forgets that member once it has left, so
@@ -29,7 +28,6 @@ final class SharedGroupLog {
                 own.consumers().stream().filter(SharedGroupLog::lacksPartitions).toList();
         Set<String> found = new HashSet<>();
         if (!sharing.isEmpty()
-                && SchemaFeature.DESCRIPTIONS.isInstalled(sql)
                 && sql.exists(
                         "SELECT 1 FROM outbox_report WHERE stopped = ? AND seen_at > "
                                 + sql.syntax().later()

@@ -15,10 +15,10 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 
 /**
- * What relays since release 10 record in each store about an idempotent consumer, so that a catch-up repeats no effect. It is the
- * row of outbox_rollout for the consumer's parking channel, which older releases ignore.
+ * What relays record in each store about an idempotent consumer, so that a catch-up repeats no effect. It is the
+ * row of outbox_rollout for the consumer's parking channel.
  *
- * @param running whether such a relay has had the consumer lately, by the column {@code seen_at}
+ * @param running whether a relay has had the consumer lately, by the column {@code seen_at}
  * @param keysExpectedFrom the column {@code expected_from}; before that time, the consumer may have run without the inbox
  */
 public record CatchUpSupport(boolean running, Instant keysExpectedFrom) {
@@ -65,7 +65,7 @@ public record CatchUpSupport(boolean running, Instant keysExpectedFrom) {
                     Instant.EPOCH,
                     from);
         };
-        new RolloutTable(sql).ifUsable(write, 0);
+        sql.unlessDenied(write, 0);
     }
 
     /** A node may have run for a while after it last renewed its row in outbox_consumer. */

@@ -16,7 +16,6 @@ import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +43,7 @@ public record JdbcMissedEvents(
             .thenComparing(row -> row.events().type());
 
     @Override
-    public @Nullable Instant announce(List<Interest> own, @Nullable Instant started, long startNanos) {
-        if (started == null
-                && !runner.read(
-                        "The node could not record its consumers", sql -> SchemaFeature.ROLLOUTS.isInstalled(sql))) {
-            return null;
-        }
+    public Instant announce(List<Interest> own, @Nullable Instant started, long startNanos) {
         return runner.commit("The node could not record its consumers", sql -> {
             Instant start = started != null
                     ? started

@@ -14,7 +14,6 @@ import org.eeoutbox.internal.consumer.MissedEvents.Gap;
 import org.eeoutbox.internal.consumer.MissedEvents.Interest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.operations.ConsumerGap;
 import org.eeoutbox.operations.EventCriteria;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +24,10 @@ public record RolloutTable(Sql sql) {
     private static final String KEY = " WHERE channel = ? AND consumer = ? AND type = ?";
 
     /**
-     * Returns the periods in which running consumers have missed events. Empty if the table is missing or the operator
-     * may not read it.
+     * Returns the periods in which running consumers have missed events. Empty if the operator may not read them.
      */
     public List<ConsumerGap> gaps() throws SQLException {
-        return ifUsable(any -> reported().stream().map(Gap::report).toList(), List.of());
+        return sql.unlessDenied(any -> reported().stream().map(Gap::report).toList(), List.of());
     }
 
     List<Gap> reported() throws SQLException {
@@ -54,15 +52,10 @@ public record RolloutTable(Sql sql) {
                 .anyMatch(row -> row.remedy() == Remedy.REPROCESS || row.remedy() == Remedy.GAINED_INBOX);
     }
 
-    /** Whether the table can be read, and no node has recorded a consumer in it. */
-    public boolean lacks(String channel, String consumer) throws SQLException {
-        return ifUsable(
-                any -> select("channel = ? AND consumer = ?", channel, consumer).isEmpty(), false);
-    }
-
     /** Returns a consumer's rows, except those of event types that it no longer accepts. */
     List<RolloutRow> newest(String channel, String consumer) throws SQLException {
-        List<RolloutRow> rows = ifUsable(any -> select("channel = ? AND consumer = ?", channel, consumer), List.of());
+        List<RolloutRow> rows =
+                sql.unlessDenied(any -> select("channel = ? AND consumer = ?", channel, consumer), List.of());
         return rows.stream()
                 .filter(row -> row.isRunning()
                         || rows.stream().noneMatch(other -> other.startedAt().isAfter(row.startedAt())))
@@ -108,15 +101,7 @@ public record RolloutTable(Sql sql) {
                 .and(criteria.type().map(name -> Fragment.of("type = ?", name)).orElse(Fragment.EMPTY));
         Fragment close = Fragment.of("UPDATE outbox_rollout SET expected_from = ?, missed_until = NULL", until)
                 .where(covered.and(rows));
-        return ifUsable(any -> sql.update(close), 0);
-    }
-
-    /**
-     * Runs work on outbox_rollout. Returns {@code otherwise} if the schema is too old, or the role has not been granted
-     * access since the migration.
-     */
-    <T> T ifUsable(Sql.Work<T> work, T otherwise) throws SQLException {
-        return SchemaFeature.ROLLOUTS.ifUsable(sql, work, otherwise);
+        return sql.unlessDenied(any -> sql.update(close), 0);
     }
 
     void announce(Interest own, Remedy remedy, Instant started) throws SQLException {

@@ -21,7 +21,6 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.spi.Backlog;
 
 /**
@@ -110,8 +109,7 @@ public final class UnservedChannels {
     private Map<String, Boolean> renew(Set<String> served, Duration validity) {
         // The transaction has nothing else to keep, so it needs no savepoint.
         try {
-            return runner.commit(
-                    FAILURE, sql -> SchemaFeature.ROLLOUTS.isInstalled(sql) ? renew(sql, served, validity) : Map.of());
+            return runner.commit(FAILURE, sql -> renew(sql, served, validity));
         } catch (OutboxStoreException e) {
             if (e.getCause() instanceof SQLException cause && SqlErrors.isDenied(cause)) {
                 return Map.of();

@@ -23,7 +23,7 @@ import org.eeoutbox.spi.ShardId;
  * <p>A short queue returns to outbox_event as a whole. A long one cannot return in parts, since new events would overtake
  * the rest. It is published from outbox_waiting instead: its first event becomes due as {@link Waiting#RESUMING} and blocks
  * the aggregate, and claims read the successors along with it. Between transactions that looks like an ordinary retry, so
- * any relay can continue, including one of an older release.
+ * any relay can continue.
  */
 public final class BlockedQueues {
 

@@ -12,7 +12,6 @@ import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.EventTable;
 import org.eeoutbox.jpa.store.EventTable.Row;
@@ -26,7 +25,7 @@ import org.eeoutbox.jpa.store.Headers;
  * copy would queue behind later events that were parked precisely because the missed one is missing.
  *
  * <p>No block is stored. A claim postpones each request whose predecessor is unfinished, and the predecessor's end makes it due
- * again. If the predecessor is removed in another way, such as by an older release, the postponement runs out.
+ * again. If the predecessor is removed in another way, the postponement runs out.
  *
  * @param channel the consumer's parking channel
  */
@@ -84,9 +83,8 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
         return !ReprocessRequest.isHeld(request.headers())
                 && sql.exists(
                         "SELECT 1 FROM outbox_quarantine WHERE id = ? AND NOT EXISTS"
-                                + " (SELECT 1 FROM outbox_schema WHERE version = ? AND applied_at <= quarantined_at)",
-                        request.id(),
-                        SchemaFeature.DESCRIPTIONS.version);
+                                + " (SELECT 1 FROM outbox_schema WHERE version = 10 AND applied_at <= quarantined_at)",
+                        request.id());
     }
 
     /** Reads both tables in one statement, so that a request which moves between them is not overlooked. */

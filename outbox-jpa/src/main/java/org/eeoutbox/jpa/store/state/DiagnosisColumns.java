@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Sql;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Diagnosis;
 import org.eeoutbox.jpa.store.Texts;
 import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
-/** The columns for the {@link Diagnosis} of waiting and quarantined rows, for one transaction. Older tables lack them. */
+/** The columns for the {@link Diagnosis} of waiting and quarantined rows. */
 public final class DiagnosisColumns {
 
     public static final String STACK_TRACE = "stack_trace";
@@ -22,44 +21,20 @@ public final class DiagnosisColumns {
     private static final int MAX_LENGTH = 16_000;
 
     private final Sql sql;
-    private @Nullable List<String> existing;
 
     public DiagnosisColumns(Sql sql) {
         this.sql = sql;
     }
 
-    /**
-     * Returns the diagnosis columns that this schema version has. Costs one statement, so call it only after a failure.
-     */
-    public List<String> existing() throws SQLException {
-        if (existing == null) {
-            int version = sql.first(row -> row.getInt(1), "SELECT MAX(version) FROM outbox_schema")
-                    .orElseThrow();
-            if (version >= SchemaFeature.FAILED_CONSUMER.version) {
-                existing = List.of(STACK_TRACE, CONSUMER);
-            } else {
-                existing = version >= SchemaFeature.STACK_TRACES.version ? List.of(STACK_TRACE) : List.of();
-            }
-        }
-        return existing;
+    /** Joins one copy of a template for each column, whose name replaces {@code %s}. */
+    static String each(String template) {
+        return template.replace("%s", STACK_TRACE) + template.replace("%s", CONSUMER);
     }
 
-    /** Joins one copy of a template for each existing column, whose name replaces {@code %s}. */
-    String each(String template) throws SQLException {
-        return String.join(
-                "",
-                existing().stream()
-                        .map(column -> template.replace("%s", column))
-                        .toList());
-    }
-
-    /**
-     * Returns a failure's stack trace and consumer, as far as the tables have {@linkplain #existing() columns} for
-     * them.
-     */
+    /** Returns a failure's stack trace and consumer, in the order of {@link #each}. */
     List<@Nullable String> values(Diagnosis diagnosis) throws SQLException {
-        return Arrays.asList(storable(diagnosis.stackTrace(), MAX_LENGTH), storable(diagnosis.consumer(), MAX_CONSUMER))
-                .subList(0, existing().size());
+        return Arrays.asList(
+                storable(diagnosis.stackTrace(), MAX_LENGTH), storable(diagnosis.consumer(), MAX_CONSUMER));
     }
 
     private @Nullable String storable(@Nullable String text, int length) throws SQLException {
@@ -74,6 +49,6 @@ public final class DiagnosisColumns {
         String select = "SELECT " + STACK_TRACE + " FROM ";
         String where = " WHERE id = ? AND " + STACK_TRACE + " IS NOT NULL AND error_kind <> '" + Failed.RUNNING + "'";
         String query = select + "outbox_quarantine" + where + " UNION ALL " + select + "outbox_waiting" + where;
-        return existing().contains(STACK_TRACE) ? sql.first(row -> row.getString(1), query, id, id) : Optional.empty();
+        return sql.first(row -> row.getString(1), query, id, id);
     }
 }

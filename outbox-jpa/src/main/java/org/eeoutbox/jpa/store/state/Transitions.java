@@ -48,8 +48,8 @@ public final class Transitions {
     private static final String INTO_WAITING = intoWaiting("");
 
     /**
-     * The select list that moves a parking channel's row to the history in the ordinary format. A finished request to
-     * reprocess need not be hidden from earlier releases, whose archives could not read its special format.
+     * The select list that moves a parking channel's row to the history in the ordinary format. A request to reprocess
+     * needs its own format only until it is finished.
      */
     private static final String OF_FINISHED_COPY =
             EventColumns.select(column -> column.equals("format") ? Integer.toString(EventTable.FORMAT) : column);
@@ -233,7 +233,7 @@ public final class Transitions {
                 Texts.storable(sql, failed.error(), MAX_ERROR)));
         // Reserving a running event stores no diagnosis, which would cost an extra statement for a call that may
         // succeed.
-        String diagnosis = running ? "" : diagnosisColumns();
+        String diagnosis = running ? "" : DiagnosisColumns.each(", %s");
         if (!running) {
             failure.addAll(diagnoses.values(row.diagnosis()));
         }
@@ -246,7 +246,7 @@ public final class Transitions {
         failure.addAll(0, List.of(reason, delay));
         if (row.isWaiting()) {
             String update = "UPDATE outbox_waiting SET reason = ?, available_at = " + dialect.later()
-                    + ", attempts = ?, error_kind = ?, error = ?" + (running ? "" : diagnoses.each(", %s = ?"))
+                    + ", attempts = ?, error_kind = ?, error = ?" + (running ? "" : DiagnosisColumns.each(", %s = ?"))
                     + " WHERE id = ?";
             failure.add(id);
             boolean found = sql.update(update, failure.toArray()) > 0;
@@ -257,11 +257,6 @@ public final class Transitions {
         }
         String insert = intoWaiting(diagnosis) + columns(row) + ", ?, " + dialect.later() + values;
         return move(PENDING, id, Fragment.of(insert, failure.toArray()), "");
-    }
-
-    /** Returns the names of the diagnosis columns that the tables have, each preceded by a comma. */
-    private String diagnosisColumns() throws SQLException {
-        return diagnoses.each(", %s");
     }
 
     /**
@@ -314,8 +309,8 @@ public final class Transitions {
 
     /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
     public void requeue(UUID id, String reason) throws SQLException {
-        String insert = intoWaiting(diagnosisColumns()) + ALL + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error"
-                + diagnosisColumns();
+        String insert = intoWaiting(DiagnosisColumns.each(", %s")) + ALL
+                + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error" + DiagnosisColumns.each(", %s");
         move(QUARANTINE, id, Fragment.of(insert, reason), "");
         OperatorRetry.putFirst(sql, shard, id);
     }
@@ -348,12 +343,12 @@ public final class Transitions {
         String running = "'" + Failed.RUNNING + "'";
         String failure = ", attempts, COALESCE(NULLIF(error_kind, " + running + "), 'skipped'), CASE WHEN error_kind = "
                 + running + " THEN 'An operator skipped it during a call.' ELSE COALESCE(error, ?) END";
-        String diagnosis = diagnoses.each(", CASE WHEN error_kind <> " + running + " THEN %s END");
+        String diagnosis = DiagnosisColumns.each(", CASE WHEN error_kind <> " + running + " THEN %s END");
         quarantine(
                 WAITING,
                 id,
                 Fragment.of(ALL + failure + diagnosis, "An operator skipped it before it was tried."),
-                diagnosisColumns());
+                DiagnosisColumns.each(", %s"));
         BlockedAggregates.Key key = new BlockedAggregates.Key(aggregate.type(), aggregate.id());
         blocked.markSkipped(key);
         // A queue that has just grown has stale statistics, and must still be read by its index.

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.retention.Application;
-import org.eeoutbox.spi.InboxCounts;
 
 /** Finds the name under which this application records its retention settings. */
 final class ApplicationName {

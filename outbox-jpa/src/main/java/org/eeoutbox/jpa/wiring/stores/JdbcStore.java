@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.relay.FormerName;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.internal.tenant.Store;
@@ -17,9 +19,7 @@ import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
-import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.retention.RuleTable;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
@@ -28,7 +28,6 @@ import org.eeoutbox.jpa.store.presence.ReportTable;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.jpa.store.rollout.UnservedChannels;
 import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.spi.Housekeeping;
 import org.eeoutbox.spi.OutboxStore;
 
 /**
@@ -38,7 +37,11 @@ import org.eeoutbox.spi.OutboxStore;
 public class JdbcStore implements OperatedStore {
 
     /** What all stores of a deployment have in common. */
-    record Shared(StoreSettings settings, Supplier<Application> application, ParkingFactory parking) {}
+    record Shared(
+            StoreSettings settings,
+            Supplier<Application> application,
+            ParkingFactory parking,
+            List<FormerName> formerNames) {}
 
     private final String name;
     private final StoreSettings settings;
@@ -83,6 +86,10 @@ public class JdbcStore implements OperatedStore {
         this.parking =
                 new Lazy<>(() -> shared.parking().create(TimedSource.forRelay(relay.get()), schema, settings.shards()));
         this.operations = new Lazy<>(() -> new OperationsDatabase(relay.get(), schema));
+        if (!shared.formerNames().isEmpty()) {
+            schema.checkBeforeUse(tables -> new SqlRunner(TimedSource.forRelay(relay.get()), () -> tables)
+                    .read("Cannot look for parked events", new FormerNameCheck(shared.formerNames())::run));
+        }
     }
 
     @Override
@@ -141,9 +148,7 @@ public class JdbcStore implements OperatedStore {
         if (!relaySource().equals(dataSource)) {
             schema.requireSame(relaySource());
         }
-        if (settings.retention().counters().isPresent() && !settings.retention().countersStartLate()) {
-            schema.requireVersion(SchemaFeature.SEQUENCE_FLOORS, RetentionPeriods.COUNTERS_KEY);
-        }
+        schema.runPendingCheck();
         registration().renew();
     }
 

@@ -9,6 +9,8 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -19,11 +21,16 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.config.SettingValue;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.ExternalReader;
+import org.eeoutbox.internal.relay.FormerName;
+import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.jpa.guard.Component;
@@ -37,11 +44,7 @@ import org.eeoutbox.jpa.store.presence.JdbcNodeDirectory;
 import org.eeoutbox.jpa.store.rollout.JdbcMissedEvents;
 import org.eeoutbox.jpa.wiring.HostModule;
 import org.eeoutbox.jpa.wiring.ModuleExtension;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Backlog;
-import org.eeoutbox.spi.ExternalReader;
-import org.eeoutbox.spi.Housekeeping;
-import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PublishedArchive;
 import org.eeoutbox.spi.Tenants;
@@ -60,8 +63,13 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static JdbcStore.Shared shared(StoreSettings config, Instance<Application> application, ParkingFactory parking) {
-        return new JdbcStore.Shared(config, application::get, parking);
+    static JdbcStore.Shared shared(
+            StoreSettings config, Instance<Application> application, ParkingFactory parking, HostModule host) {
+        List<FormerName> formerNames = new ArrayList<>();
+        for (FormerName.Source relay : host.defaultBeans(FormerName.Source.class)) {
+            formerNames.addAll(relay.formerNames(StoreBeans.class.getClassLoader()));
+        }
+        return new JdbcStore.Shared(config, application::get, parking, formerNames);
     }
 
     @Produces

@@ -11,8 +11,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.jpa.wiring.HostModule;
-import org.eeoutbox.spi.ApplicationLoader;
 import org.eeoutbox.spi.Tenants;
 
 /** Connects the stores to the application's {@link Tenants} bean. */

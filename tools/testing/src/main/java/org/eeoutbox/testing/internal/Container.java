@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.jboss.weld.bean.builtin.BeanManagerProxy;
 import org.jboss.weld.config.ConfigurationKey;
@@ -42,7 +41,6 @@ public final class Container implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private @Nullable WeldContainer weld;
     private @Nullable Database database;
-    private boolean appliesAllDeclarations;
 
     /** Deploys the application. The caller closes the container, even if this fails. */
     public void start(Deployment deployment, Map<String, String> overrides) throws IOException, SQLException {
@@ -59,18 +57,14 @@ public final class Container implements AutoCloseable {
                 started != null ? started : ServerLogin.of(settings.declared()).orElse(null);
         TablePlan tables = TablePlan.of(server, deployment);
         Config config = settings.adaptedTo(tables);
-        DefaultSet defaults = DefaultSet.of(config);
-        appliesAllDeclarations = defaults.appliesAllDeclarationsOfTests();
-        if (appliesAllDeclarations) {
-            settings.refuseMisspeltKeys();
-        }
+        settings.refuseMisspeltKeys();
         if (server == null) {
-            settings.refuseUnreadUrl(appliesAllDeclarations);
+            settings.refuseUnreadUrl();
         }
         SetupLog.database(server);
-        MigrationTargets.check(deployment, testBeans, tables.onServer() || defaults.confinesMigrationsInTests());
+        MigrationTargets.check(deployment, testBeans);
         register(config, loader);
-        database = server == null ? openH2(config) : openScratchDatabase(server, defaults);
+        database = server == null ? openH2(config) : openScratchDatabase(server);
         PersistenceUnits units = new PersistenceUnits(UnitDescriptor.all(loader), database, tables);
         Stream<String> relaySource = config.getOptionalValue("outbox.relay.datasource", String.class).stream();
         opened.push(Naming.install(
@@ -78,11 +72,14 @@ public final class Container implements AutoCloseable {
         opened.push(units);
         explainMissingRestRuntime();
 
-        SessionBeans sessionBeans = new SessionBeans(deployment, testBeans, defaults);
+        SessionBeans sessionBeans = new SessionBeans(deployment, testBeans);
         StartupCode startup = new StartupCode(tables, tables.migrated() && !settings.declaresSchemaMode("create"));
-        weld = withDefaults(builder(deployment, testBeans), defaults)
+        SmallRyeMetrics.reset();
+        weld = builder(deployment, testBeans)
+                .addBeanClass(EjbCalls.class)
                 .addServices(new NarayanaServices(), units, new ResourceInjection(database.source()))
-                .addExtensions(startup, testBeans, sessionBeans, restContexts(deployment, config))
+                .addExtensions(
+                        new RestClients(), new BeanValidation(), startup, testBeans, sessionBeans, new RestContexts())
                 .addContainerLifecycleObserver(ContainerLifecycleObserver.afterDeploymentValidation()
                         .priority(0)
                         .notify((event, beans) -> {
@@ -113,28 +110,12 @@ public final class Container implements AutoCloseable {
         return h2;
     }
 
-    private Database openScratchDatabase(ServerLogin server, DefaultSet defaults) throws SQLException {
-        ScratchDatabase scratch = new ScratchDatabase(server, defaults);
+    private Database openScratchDatabase(ServerLogin server) throws SQLException {
+        ScratchDatabase scratch = new ScratchDatabase(server);
         opened.push(scratch);
         Database pool = scratch.open();
         opened.push(pool);
         return pool;
-    }
-
-    private static Weld withDefaults(Weld builder, DefaultSet defaults) {
-        if (defaults.resetsMetricsInTests()) {
-            SmallRyeMetrics.reset();
-        }
-        if (defaults.appliesEjbRulesInTests()) {
-            builder.addBeanClass(EjbCalls.class);
-        }
-        if (defaults.checksRestClientsInTests()) {
-            builder.addExtension(new RestClients());
-        }
-        if (defaults.requiresValidationInTests()) {
-            builder.addExtension(new BeanValidation());
-        }
-        return builder;
     }
 
     private void explainMissingRestRuntime() {
@@ -143,11 +124,6 @@ public final class Container implements AutoCloseable {
         } catch (LinkageError ignored) {
             // A missing API or a broken implementation matters only to code that uses REST.
         }
-    }
-
-    private static RestContexts restContexts(Deployment deployment, Config config) {
-        return new RestContexts(type ->
-                deployment.injected().contains(type) || DefaultSet.of(config).injectsRestContexts());
     }
 
     private ClassLoader enterClassLoader() {
@@ -212,13 +188,9 @@ public final class Container implements AutoCloseable {
         var injection = factory.createInjectionTarget(null);
         // Unless it is asked to, Weld injects no resources into a class that it could not create, such as an inner one.
         if (injection instanceof NonProducibleInjectionTarget && hasResources(type)) {
-            if (appliesAllDeclarations) {
-                injection = beans.createInjectionTargetBuilder(injection.getAnnotatedType())
-                        .setResourceInjectionEnabled(true)
-                        .build();
-            } else {
-                SetupLog.ignored("@PersistenceContext, @PersistenceUnit and @Resource in " + type.getName());
-            }
+            injection = beans.createInjectionTargetBuilder(injection.getAnnotatedType())
+                    .setResourceInjectionEnabled(true)
+                    .build();
         }
         injection.inject(type.cast(target), context);
     }

@@ -75,7 +75,7 @@ final class MappedSchemas {
 
     /**
      * On MySQL and MariaDB, a schema is another database of the server, in which the provider would create, fill or drop tables.
-     * This protects the tests that older sets of defaults run without a {@link ScratchUser}.
+     * A {@link ScratchUser} would be denied that, and this says why.
      */
     void refuseAny() {
         places.forEach((database, place) -> {

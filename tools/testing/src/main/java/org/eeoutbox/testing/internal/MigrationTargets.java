@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import javax.sql.CommonDataSource;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.log.Log;
 
 /**
  * Finds a bean whose migrations bypass the kit's data source, and so would change a database that the kit did not create.
@@ -36,29 +35,25 @@ final class MigrationTargets {
 
     private MigrationTargets() {}
 
-    static void check(Deployment deployment, TestBeans testBeans, boolean refuse) {
+    static void check(Deployment deployment, TestBeans testBeans) {
         if (!MigrationTools.areUsedBy(deployment)) {
             return;
         }
         List<Class<?>> replaced = testBeans.replacedClasses();
         for (Class<?> bean : deployment.beans()) {
             if (!replaced.contains(bean)) {
-                KNOWN.computeIfAbsent(bean, MigrationTargets::ownConnection)
-                        .ifPresent(call -> report(bean, call, refuse));
+                KNOWN.computeIfAbsent(bean, MigrationTargets::ownConnection).ifPresent(call -> refuse(bean, call));
             }
         }
     }
 
-    private static void report(Class<?> bean, String call, boolean refuse) {
-        String problem = bean.getName() + " migrates through a connection of its own, which can change a real database"
-                + " instead of the test's: " + call
-                + ". Give Flyway or Liquibase a DataSource from @Resource or JNDI, and"
-                + " open other connections in another class. Or leave the bean out with @OutboxTest(exclude = "
-                + bean.getSimpleName() + ".class).";
-        if (refuse) {
-            throw new OutboxConfigurationException(problem);
-        }
-        Log.named("org.eeoutbox.testing").log(System.Logger.Level.WARNING, "OUTBOX-607 {0}", problem);
+    private static void refuse(Class<?> bean, String call) {
+        throw new OutboxConfigurationException(
+                bean.getName() + " migrates through a connection of its own, which can change a real database"
+                        + " instead of the test's: " + call
+                        + ". Give Flyway or Liquibase a DataSource from @Resource or JNDI, and"
+                        + " open other connections in another class. Or leave the bean out with @OutboxTest(exclude = "
+                        + bean.getSimpleName() + ".class).");
     }
 
     private static Optional<String> ownConnection(Class<?> bean) {

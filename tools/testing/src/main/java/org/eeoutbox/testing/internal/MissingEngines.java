@@ -1,6 +1,5 @@
 package org.eeoutbox.testing.internal;
 
-import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
@@ -8,15 +7,9 @@ import java.net.URI;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.ServiceConfigurationError;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.config.DefaultSet;
-import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -48,9 +41,6 @@ public final class MissingEngines {
                     List.of("org.testng.annotations.Test"),
                     "org.junit.support.testng.engine.TestNGTestEngine",
                     "org.junit.support:testng-engine, with an import of junit-bom,"));
-
-    /** Static, since a launcher may create a listener for each test class. */
-    static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private static volatile boolean checked;
 
@@ -99,25 +89,10 @@ public final class MissingEngines {
     }
 
     private static void report(Framework framework, String test) {
-        String problem = "The " + framework.name() + " tests, such as " + test
+        throw new TestsAreSkippedAddTheirEngine("The " + framework.name() + " tests, such as " + test
                 + ", do not run: outbox-testing brings the JUnit Platform, which has no engine for them. Add "
-                + framework.dependency() + " as a test dependency.";
-        if (failsTheBuild()) {
-            throw new TestsAreSkippedAddTheirEngine(
-                    problem + " If another task runs them, exclude them from this one.");
-        }
-        if (REPORTED.add(framework.name())) {
-            Log.named("org.eeoutbox.testing").log(Level.WARNING, "OUTBOX-603 " + problem);
-        }
-    }
-
-    private static boolean failsTheBuild() {
-        try {
-            return DefaultSet.of(new TestConfiguration(Map.of()).declared()).requiresTestEngines();
-        } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
-            // An unreadable configuration must fail only the tests that deploy the application.
-            return false;
-        }
+                + framework.dependency()
+                + " as a test dependency. If another task runs them, exclude them from this one.");
     }
 
     private static boolean isPresent(String className) {

@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.jboss.weld.injection.spi.JpaInjectionServices;
 import org.jboss.weld.injection.spi.ResourceReferenceFactory;
 import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
@@ -58,9 +57,7 @@ final class PersistenceUnits implements JpaInjectionServices, AutoCloseable {
             if (tables.onServer() && settings.hasDefaultSchema()) {
                 MigrationTools.warnOfDerivedTables(unit.name());
             }
-            if (DefaultSet.of(config).requiresValidationInTests()) {
-                properties.putAll(BeanValidation.propertiesFor(info, beans));
-            }
+            properties.putAll(BeanValidation.propertiesFor(info, beans));
             started.put(
                     unit.name(),
                     new ScopedEntityManager(settings.provider().createContainerEntityManagerFactory(info, properties)));

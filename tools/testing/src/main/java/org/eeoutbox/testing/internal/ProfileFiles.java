@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
-import org.eeoutbox.internal.config.DefaultSet;
 
 /**
  * Finds files such as {@code microprofile-config-test.properties} that SmallRye has missed. It reads a profile's file only
@@ -21,7 +20,7 @@ final class ProfileFiles {
 
     private ProfileFiles() {}
 
-    /** The sources override the files that {@code config} has. Older sets of defaults get only a warning. */
+    /** The sources override the files that {@code config} has.  */
     static List<ConfigSource> missingFrom(Config config) {
         int ordinal = ConfigSource.DEFAULT_ORDINAL;
         for (ConfigSource source : config.getConfigSources()) {
@@ -32,11 +31,7 @@ final class ProfileFiles {
         List<ConfigSource> sources = new ArrayList<>();
         try {
             for (URL file : withoutBaseFile(config)) {
-                if (DefaultSet.of(config).appliesAllDeclarationsOfTests()) {
-                    sources.add(new PropertiesConfigSource(file, ++ordinal));
-                } else {
-                    SetupLog.ignored(file.toString());
-                }
+                sources.add(new PropertiesConfigSource(file, ++ordinal));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

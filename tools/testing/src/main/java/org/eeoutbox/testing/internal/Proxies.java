@@ -31,6 +31,6 @@ final class Proxies {
     static UnsupportedOperationException unsupported(String feature) {
         return new UnsupportedOperationException(
                 feature + " needs a server. Replace the bean that uses it: @OutboxTest(exclude = ..., beans = ...)."
-                        + " With outbox.defaults=5, a @Produces field of the test can also supply what @Inject asks for.");
+                        + " A @Produces field of the test can also supply what @Inject asks for.");
     }
 }

@@ -14,7 +14,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jboss.weld.injection.ForwardingInjectionTarget;
 import org.jspecify.annotations.NullMarked;
@@ -23,11 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Injects REST's {@code @Context} into fields and setters: the test's bean of that type, or else a stand-in. */
 @NullMarked
 class RestContexts implements Extension {
-    private final Predicate<Class<?>> applies;
-
-    RestContexts(Predicate<Class<?>> applies) {
-        this.applies = applies;
-    }
 
     <T> void wrap(@Observes ProcessInjectionTarget<T> event, BeanManager beans) {
         AnnotatedType<T> type = event.getAnnotatedType();
@@ -38,7 +32,7 @@ class RestContexts implements Extension {
                 .filter(RestContexts::isContext)
                 .map(AnnotatedMember::getJavaMember)
                 .toList();
-        if (members.isEmpty() || !applies.test(type.getJavaClass())) {
+        if (members.isEmpty()) {
             return;
         }
         InjectionTarget<T> weld = event.getInjectionTarget();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 /**
@@ -21,9 +20,9 @@ final class ScratchDatabase implements AutoCloseable {
     private final String name = "outbox_test_" + UUID.randomUUID().toString().replace("-", "");
     private final ScratchUser user;
 
-    ScratchDatabase(ServerLogin server, DefaultSet defaults) throws SQLException {
+    ScratchDatabase(ServerLogin server) throws SQLException {
         this.server = server;
-        this.user = new ScratchUser(server, name, defaults.confinesLoginsOfTests());
+        this.user = new ScratchUser(server, name);
         try (Connection connection = server.connect()) {
             Sql sql = Sql.verbatim(connection);
             try {

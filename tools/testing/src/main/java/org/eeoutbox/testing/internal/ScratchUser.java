@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlErrors;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +20,18 @@ final class ScratchUser implements AutoCloseable {
 
     private final ServerLogin given;
     private final String database;
-    private final boolean strict;
     private @Nullable String account;
 
-    /** Unless {@code strict}, only databases with tables are protected, and an unsafe login causes only a warning. */
-    ScratchUser(ServerLogin given, String database, boolean strict) {
+    ScratchUser(ServerLogin given, String database) {
         this.given = given;
         this.database = database;
-        this.strict = strict;
     }
 
     /** Returns the login for the test. {@code sql} is connected with the given one. */
     ServerLogin choose(Sql sql) throws SQLException {
         List<String> visible = visibleDatabases(sql);
         List<String> exposed = withoutSystem(visible);
-        if (strict ? visible.isEmpty() : exposed.isEmpty()) {
+        if (visible.isEmpty()) {
             return given;
         }
         ServerLogin temporary;
@@ -48,26 +44,26 @@ final class ScratchUser implements AutoCloseable {
         } catch (SQLException | OutboxConfigurationException e) {
             // An embedded server often checks no privileges, but has no other database either.
             if (!exposed.isEmpty()) {
-                report("The user in " + given.origin() + " can reach the databases " + exposed + " on " + given
-                        + ", so a migration or a test could change them. " + given.adviseSeparateUser()
-                        + " The kit could not create such a user itself: " + e.getMessage());
+                throw new OutboxConfigurationException(
+                        "The user in " + given.origin() + " can reach the databases " + exposed + " on " + given
+                                + ", so a migration or a test could change them. " + given.adviseSeparateUser()
+                                + " The kit could not create such a user itself: " + e.getMessage());
             }
             return given;
         }
         if (!openToAll.isEmpty()) {
-            report("Every user of " + given + " can reach the databases " + openToAll + ", so a migration or a test"
-                    + " could change them. Revoke that from PUBLIC, the anonymous user or the mandatory role, or name"
-                    + " another server in " + given.origin() + ".");
+            throw new OutboxConfigurationException(
+                    "Every user of " + given + " can reach the databases " + openToAll + ", so a migration or a test"
+                            + " could change them. Revoke that from PUBLIC, the anonymous user or the mandatory role, or name"
+                            + " another server in " + given.origin() + ".");
         }
         return temporary;
     }
 
     /** The catalog shows a user what it has any privilege on. A new MariaDB has an empty database "test" for everybody. */
     private List<String> visibleDatabases(Sql sql) throws SQLException {
-        String query = "SELECT DISTINCT table_schema FROM information_schema.tables";
-        if (strict) {
-            query += " UNION SELECT schema_name FROM information_schema.schemata WHERE schema_name <> 'test'";
-        }
+        String query = "SELECT DISTINCT table_schema FROM information_schema.tables"
+                + " UNION SELECT schema_name FROM information_schema.schemata WHERE schema_name <> 'test'";
         return sql.strings(query).stream()
                 .filter(name -> !name.matches("outbox_test_.*|information_schema|performance_schema"))
                 .sorted()
@@ -95,15 +91,8 @@ final class ScratchUser implements AutoCloseable {
         String pattern = literal ? database : database.replace("_", "\\_");
         sql.execute("GRANT ALL ON `" + pattern + "`.* TO " + created + " WITH GRANT OPTION");
         // Migrations such as roles.sql create roles, for which MariaDB has no privilege of its own.
-        if (!passOn(sql, "CREATE ROLE") || !strict) {
+        if (!passOn(sql, "CREATE ROLE")) {
             passOn(sql, "CREATE USER");
-        }
-        if (!strict) {
-            // An administrator's migrations may rely on these, for example for a trigger or a DEFINER clause.
-            for (String privilege :
-                    List.of("SUPER", "PROCESS", "RELOAD", "SET USER", "SET_ANY_DEFINER", "SYSTEM_USER")) {
-                passOn(sql, privilege);
-            }
         }
         return given.as(user, password, database);
     }
@@ -119,13 +108,6 @@ final class ScratchUser implements AutoCloseable {
             }
             return false;
         }
-    }
-
-    private void report(String problem) {
-        if (strict) {
-            throw new OutboxConfigurationException(problem);
-        }
-        Log.named("org.eeoutbox.testing").log(System.Logger.Level.WARNING, "OUTBOX-608 {0}", problem);
     }
 
     @Override

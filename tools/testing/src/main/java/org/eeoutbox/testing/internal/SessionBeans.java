@@ -36,7 +36,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.jboss.weld.proxy.WeldClientProxy;
 
 /** Runs session beans as CDI beans with the same transaction attributes. */
@@ -45,11 +44,9 @@ class SessionBeans implements Extension {
     private final Set<Class<?>> injected;
     private final EjbNames names;
     private final TestBeans testBeans;
-    private final boolean appliesEjbRules;
     private final List<Class<?>> eager = new ArrayList<>();
 
-    SessionBeans(Deployment deployment, TestBeans testBeans, DefaultSet defaults) {
-        this.appliesEjbRules = defaults.appliesEjbRulesInTests();
+    SessionBeans(Deployment deployment, TestBeans testBeans) {
         this.testBeans = testBeans;
         this.application = deployment.classes();
         this.injected = deployment.injected();
@@ -80,10 +77,8 @@ class SessionBeans implements Extension {
                     .forEach(method -> method.add(new TransactionalLiteral(
                             attribute(method.getAnnotated().getJavaMember()), exceptions(true), exceptions(false))));
         }
-        if (appliesEjbRules) {
-            bean.filterMethods(method -> EjbCalls.appliesTo(method.getJavaMember()))
-                    .forEach(method -> method.add(new EjbCalls.Binding()));
-        }
+        bean.filterMethods(method -> EjbCalls.appliesTo(method.getJavaMember()))
+                .forEach(method -> method.add(new EjbCalls.Binding()));
         if (type.isAnnotationPresent(Startup.class)) {
             eager.add(type);
         }

@@ -19,13 +19,6 @@ public final class SetupLog {
         once(Level.INFO, "OUTBOX-117 Tests run on " + database + ".");
     }
 
-    /** Warns of a declaration that the application's set of defaults does not apply. */
-    public static void ignored(String declaration) {
-        once(
-                Level.WARNING,
-                "OUTBOX-118 The test kit ignores " + declaration + ". To change that, set outbox.defaults=5.");
-    }
-
     private static void once(Level level, String message) {
         if (LOGGED.add(message)) {
             Log.named("org.eeoutbox.testing").log(level, message);

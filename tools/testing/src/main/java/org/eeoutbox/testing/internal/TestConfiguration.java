@@ -18,10 +18,10 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.ConfigKeys;
+import org.eeoutbox.internal.config.KnownKeys;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.AesGcmProtector;
-import org.eeoutbox.spi.KnownKeys;
-import org.eeoutbox.spi.RelayMode;
 
 /** Combines the application's configuration with the kit's settings, and with the test's overrides above both. */
 public final class TestConfiguration {
@@ -78,7 +78,7 @@ public final class TestConfiguration {
     }
 
     /** Call it before H2 is used. Refuses a file in which a person would read a database's URL, and the configuration reads none. */
-    void refuseUnreadUrl(boolean strict) throws IOException {
+    void refuseUnreadUrl() throws IOException {
         String key = Setting.TESTING_DATABASE_URL.key();
         if (declared.getConfigValue(key).getRawValue() != null) {
             return;
@@ -100,10 +100,7 @@ public final class TestConfiguration {
             String problem =
                     "the database in " + file + ", whose key is not read. Save that file as UTF-8 without a byte order"
                             + " mark and with ordinary line ends, and type the key again as '" + key + "'";
-            if (strict) {
-                throw new OutboxConfigurationException("The test would run on H2, and not on " + problem + ".");
-            }
-            SetupLog.ignored(problem);
+            throw new OutboxConfigurationException("The test would run on H2, and not on " + problem + ".");
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts a persistence unit that was written for a server and its database to Narayana and the test's database. */
@@ -81,10 +80,7 @@ final class UnitSettings {
             properties.setProperty(ACTION, "create");
             properties.setProperty(CREATE_SCHEMAS, "true");
         }
-        boolean createsSchemas = !tables.migrated()
-                && !tables.schemasAreDatabases()
-                && derivesTables()
-                && DefaultSet.of(config).appliesAllDeclarationsOfTests();
+        boolean createsSchemas = !tables.migrated() && !tables.schemasAreDatabases() && derivesTables();
         if (createsSchemas) {
             properties.putIfAbsent(CREATE_SCHEMAS, "true");
         }

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.consumer.InboxCounts;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
@@ -29,8 +30,6 @@ import org.eeoutbox.relay.consumer.EventSelector;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.relay.consumer.TypedConsumer;
 import org.eeoutbox.relay.delivery.manual.EventCodec;
-import org.eeoutbox.spi.ApplicationLoader;
-import org.eeoutbox.spi.InboxCounts;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.eeoutbox.spi.Upcaster;
@@ -79,10 +78,6 @@ final class ApplicationContract {
             throw new AssertionError("The contract needs a sample of " + String.join(", ", withoutSample)
                     + ". Pass one of each to assertContract, with a value in every field.");
         }
-    }
-
-    DefaultSet defaults() {
-        return DefaultSet.of(codec.config());
     }
 
     Contract contract() {

@@ -41,13 +41,11 @@ final class Consumers {
     private final Map<String, Delivered> delivered = new LinkedHashMap<>();
     private final ConsumerFailures failures = new ConsumerFailures();
     private final Set<String> awaitingQuarantine = new HashSet<>();
-    private final boolean reportsParked;
     private ManualDelivery delivery;
     private boolean parks;
     private long sequence;
 
-    Consumers(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks, boolean reportsParked) {
-        this.reportsParked = reportsParked;
+    Consumers(ConsumerRegistry registry, Supplier<Parking> parking, boolean parks) {
         this.parks = parks;
         this.registry = registry;
         this.parking = parking;
@@ -133,7 +131,7 @@ final class Consumers {
             throw new IllegalStateException("Interrupted while a consumer of '" + channel + "' was running.", e);
         }
         byConsumer.forEach((consumer, each) -> noteFailure(consumer, channel, type, each));
-        if (failure.isPresent() && (!reportsParked || byConsumer.isEmpty())) {
+        if (failure.isPresent() && byConsumer.isEmpty()) {
             Throwable cause = RedactedException.original(failure.get());
             if (!failures.meetExpectations(cause)) {
                 failures.add(new ConsumerFailedException(channel, type, cause));
@@ -145,9 +143,6 @@ final class Consumers {
     private void noteFailure(String consumer, String channel, String type, Failure failure) {
         Throwable cause = RedactedException.original(failure.cause());
         boolean expected = failures.meetExpectations(cause);
-        if (!reportsParked) {
-            return;
-        }
         if (!expected) {
             failures.add(new ConsumerFailedException(consumer, declaredChannel(channel, consumer), type, cause));
         }

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * What stored and in-flight events rely on: either as the application is now, or as its file has recorded it.
  *
- * @param revision 1 for a file of release 5, whose check found less
+ * @param revision 1 for a file of release 5, which records less
  * @param parking see {@link ParkingChannels}
  * @param groups by channel
  * @param destinations see {@link ContractDestinations}

@@ -36,7 +36,6 @@ final class ContractChanges {
     private final ApplicationContract application;
     private final Contract current;
     private final Set<String> problems = new LinkedHashSet<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
 
     /** Its own consumers would only repeat what is wrong with a published event. */
     private final Set<Event> reported = new HashSet<>();
@@ -67,11 +66,6 @@ final class ContractChanges {
     /** The problems that expose new events, however few are stored. */
     List<String> encryptionLosses() {
         return ContractEncryption.problems(recorded.published(), current.published());
-    }
-
-    /** The problems that release 5 did not find, if it wrote the file. They must not break a build that passed. */
-    List<String> warnings() {
-        return List.copyOf(warnings);
     }
 
     /** The current contract, and the earlier versions that its consumers can still read, which keep their upcasters tested. */
@@ -266,7 +260,7 @@ final class ContractChanges {
                                 .filter(each -> read(reader, each).isEmpty())
                                 .map(each -> incomplete(reader, each))))
                 .map(problem -> "The " + consumer.description() + " " + problem)
-                .ifPresent((recorded.revision() < current.revision() ? warnings : problems)::add);
+                .ifPresent(problems::add);
     }
 
     private Optional<String> incomplete(Reader reader, Event event) {

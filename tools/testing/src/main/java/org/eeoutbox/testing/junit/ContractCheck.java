@@ -35,8 +35,7 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
         if (value.equalsIgnoreCase("false")) {
             compare();
         } else {
-            rewrite(value.equalsIgnoreCase("incompatible")
-                    || !application.defaults().updatesContractsCompatibly());
+            rewrite(value.equalsIgnoreCase("incompatible"));
         }
         Set<String> unset = UnsetFields.of(samples);
         if (!unset.isEmpty()) {
@@ -52,7 +51,7 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
             throw new AssertionError("The contract " + path.toAbsolutePath() + " does not exist. To create it, "
                     + SWITCH + ", and commit the file.");
         }
-        ContractChanges changes = changesSince(recorded());
+        ContractChanges changes = new ContractChanges(recorded(), application);
         requireCompatible(changes);
         if (changes.hasAdditions()) {
             LOG.log(
@@ -72,13 +71,12 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
                             .collect(Collectors.joining())
                     + "If no stored or in-flight event is affected, "
                     + (changes.encryptionLosses().isEmpty() ? "" : "and no secret is exposed, ") + SWITCH
-                    + (application.defaults().updatesContractsCompatibly() ? "=incompatible" : "")
-                    + " to accept the change.");
+                    + "=incompatible to accept the change.");
         }
     }
 
     private void rewrite(boolean acceptsBreaks) {
-        ContractChanges changes = changesSince(Files.exists(path) ? recorded() : NONE);
+        ContractChanges changes = new ContractChanges(Files.exists(path) ? recorded() : NONE, application);
         if (!acceptsBreaks) {
             requireCompatible(changes);
         }
@@ -87,31 +85,13 @@ record ContractCheck(Path path, ApplicationContract application, List<Object> sa
                 .forEach(problem -> LOG.log(Level.WARNING, "OUTBOX-357 Accepted an incompatible change: {0}", problem));
     }
 
-    private ContractChanges changesSince(Contract recorded) {
-        ContractChanges changes = new ContractChanges(recorded, application);
-        changes.warnings()
-                .forEach(warning -> LOG.log(
-                        Level.WARNING,
-                        "OUTBOX-604 This change passes only because an earlier release wrote {0}: {1}",
-                        path,
-                        warning));
-        return changes;
-    }
-
     /** A rewrite does not replace a damaged file either, which may have the only samples of earlier versions. */
     private Contract recorded() {
         try {
             ContractFile file = new ContractFile(path);
             String ambiguities = String.join(" ", ContractSyntax.ambiguities(file.content()));
             if (!ambiguities.isEmpty()) {
-                if (application.defaults().rejectsAmbiguousContracts()) {
-                    throw new JsonException(ambiguities);
-                }
-                LOG.log(
-                        Level.WARNING,
-                        "OUTBOX-613 A part of {0} is ignored. Restore the file from version control. Cause: {1}",
-                        path,
-                        ambiguities);
+                throw new JsonException(ambiguities);
             }
             return file.read();
         } catch (JsonException e) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.config.ChannelProperties;
 import org.eeoutbox.internal.config.ConfigKeys;
-import org.eeoutbox.spi.MessagingKeys;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 
 /**

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.Channels;
-import org.eeoutbox.spi.EventClasses;
 import org.eeoutbox.spi.MappedEvent;
 
 /**

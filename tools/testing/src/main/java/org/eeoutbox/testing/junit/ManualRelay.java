@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.channel.RelaySettings;
@@ -19,7 +20,6 @@ import org.eeoutbox.spi.FailureClassifier;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.OutboxStore.Claimed;
-import org.eeoutbox.spi.RelayMode;
 import org.eeoutbox.spi.ShardId;
 
 /** Publishes on demand, one channel after the other, to local consumers or to a list that stands for the broker. */

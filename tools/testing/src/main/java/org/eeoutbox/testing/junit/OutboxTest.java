@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * The configuration profile is {@code test}. Such tests never run in parallel
  * with each other.
  *
- * <p>From {@code outbox.defaults=4} on, a field or method of the test that has CDI's {@code @Produces} replaces the beans of its type
+ * <p>A field or method of the test that has CDI's {@code @Produces} replaces the beans of its type
  * and qualifiers.
  *
  * @see TestOutbox
@@ -66,7 +66,7 @@ public @interface OutboxTest {
 
     /**
      * Runs the tests on a database server that their own code starts. By default they use the server in {@code
-     * outbox.testing.database.url}, or else H2. From {@code outbox.defaults=5} on, a class that names no database
+     * outbox.testing.database.url}, or else H2. A class that names no database
      * inherits that of its supertypes, even if it has an annotation of its own.
      *
      * @return the class that starts the server

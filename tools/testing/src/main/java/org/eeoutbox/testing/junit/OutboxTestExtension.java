@@ -8,16 +8,12 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.eeoutbox.internal.config.DefaultSet;
-import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.internal.InjectedComponents;
 import org.eeoutbox.testing.internal.MissingEngines;
 import org.eeoutbox.testing.internal.ServerLogin;
 import org.eeoutbox.testing.internal.TestBeans;
-import org.eeoutbox.testing.internal.TestConfiguration;
 import org.eeoutbox.testing.internal.TestProducer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -49,7 +45,7 @@ final class OutboxTestExtension
     public void beforeEach(ExtensionContext context) throws IOException, SQLException {
         MissingEngines.checkBeside(context.getRequiredTestClass());
         TestSettings settings = TestSettings.of(testClasses(context));
-        List<TestProducer> producers = producers(context, settings.config());
+        List<TestProducer> producers = producers(context);
         if (producers.isEmpty()) {
             start(context, settings, producers);
         } else {
@@ -99,7 +95,7 @@ final class OutboxTestExtension
                 .toList();
     }
 
-    private static List<TestProducer> producers(ExtensionContext context, Map<String, String> config) {
+    private static List<TestProducer> producers(ExtensionContext context) {
         List<TestProducer> producers = new ArrayList<>(
                 TestProducer.in(context.getRequiredTestInstances().getAllInstances()));
         // CDI itself finds the producers of a test that is named as a bean.
@@ -107,16 +103,7 @@ final class OutboxTestExtension
             producers.removeIf(
                     each -> List.of(test.beans()).contains(each.member().getDeclaringClass()));
         }
-        if (producers.isEmpty()
-                || DefaultSet.of(new TestConfiguration(config).declared()).usesProducersOfTests()) {
-            return producers;
-        }
-        Log.named("org.eeoutbox.testing")
-                .log(
-                        System.Logger.Level.WARNING,
-                        "OUTBOX-605 The producers {0} are ignored. To let them replace beans, set outbox.defaults=5.",
-                        producers.toString());
-        return List.of();
+        return producers;
     }
 
     private static void start(ExtensionContext context, TestSettings settings, List<TestProducer> producers)

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
@@ -51,8 +50,7 @@ public final class TestOutbox {
                 beans.select(Parking.class)::get,
                 new ConfigReader(ConfigProvider.getConfig())
                         .get(Setting.TESTING_PARKING)
-                        .flag(),
-                DefaultSet.of(ConfigProvider.getConfig()).failsTestsOnParkedFailures());
+                        .flag());
         relay = new ManualRelay(beans, consumers);
         operations = beans.select(OperationsDatabase.class).get();
         tenant = new TenantView(registry.tenancy(), Optional.empty());
@@ -177,7 +175,7 @@ public final class TestOutbox {
     /**
      * From now on, parks a consumer's failed events on the channels that have {@code on-failure=park}, as a server
      * does. The aggregate's later events are parked behind them, and each later {@link #relay} gives a copy one attempt.
-     * From {@code outbox.defaults=2} on, the kit does this from the start. Before set 4, a failure that is parked does not throw.
+     * The kit does this from the start, unless {@code outbox.testing.parking} is false.
      *
      * @throws IllegalStateException if no channel has that setting
      */
@@ -345,7 +343,7 @@ public final class TestOutbox {
      * }</pre>
      *
      * <p>With the system property {@code updateOutboxContract}, it also records additions in the file. The value {@code
-     * incompatible} accepts every change, as any update does before {@code outbox.defaults=5}.
+     * incompatible} accepts every change.
      *
      * @param file the contract; Maven and Gradle resolve a relative path against the module's folder
      * @param samples at least one event of each class that the application publishes or consumes as JSON, with a value in

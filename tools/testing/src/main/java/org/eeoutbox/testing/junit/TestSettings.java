@@ -10,11 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.config.DefaultSet;
 import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.spi.EventClasses;
-import org.eeoutbox.testing.internal.SetupLog;
-import org.eeoutbox.testing.internal.TestConfiguration;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -24,19 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 record TestSettings(Map<String, String> config, @Nullable Class<? extends TestDatabase> database) {
 
-    /** The enclosing tests come first. */
     static TestSettings of(List<Class<?>> tests) {
-        TestSettings own = of(tests, false);
-        TestSettings inherited = of(tests, true);
-        if (inherited.equals(own)
-                || DefaultSet.of(new TestConfiguration(own.config()).declared()).appliesAllDeclarationsOfTests()) {
-            return inherited;
-        }
-        SetupLog.ignored("the database that " + tests.get(tests.size() - 1).getName() + " inherits");
-        return own;
-    }
-
-    private static TestSettings of(List<Class<?>> tests, boolean inherits) {
         Map<String, String> config = new HashMap<>();
         Class<? extends TestDatabase> database = null;
         for (Class<?> test : tests) {
@@ -44,7 +29,7 @@ record TestSettings(Map<String, String> config, @Nullable Class<? extends TestDa
             if (own == null) {
                 continue;
             }
-            OutboxTest choice = inherits ? nearestWithDatabase(test).orElse(own) : own;
+            OutboxTest choice = nearestWithDatabase(test).orElse(own);
             Map<String, String> login = parse(choice.config());
             login.keySet().removeIf(key -> !key.contains("outbox.testing.database."));
             config.putAll(login);

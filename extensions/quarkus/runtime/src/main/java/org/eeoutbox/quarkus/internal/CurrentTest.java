@@ -33,10 +33,6 @@ public final class CurrentTest {
         expected.expect(type);
     }
 
-    public synchronized boolean expectsFailures() {
-        return !expected.isEmpty();
-    }
-
     /** Returns whether the test expects a failure, and counts the matching expectations as met. */
     public synchronized boolean accept(Throwable failure) {
         return expected.meet(failure);

@@ -9,8 +9,8 @@ import jakarta.enterprise.inject.spi.EventMetadata;
 import jakarta.inject.Singleton;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
+import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.capture.CaptureDeployment;
-import org.eeoutbox.spi.EventClasses;
 import org.jspecify.annotations.Nullable;
 
 /** Passes every event to capture, which takes out the outbox's. Thread-safe. */
@@ -45,22 +45,8 @@ public class QuarkusCapture {
         }
     }
 
-    void fired(@Observes Object event, EventMetadata metadata) {
-        if (!capturesLast()) {
-            pass(event, metadata, false);
-        }
-    }
-
     void last(@Observes @Priority(Integer.MAX_VALUE) Object event, EventMetadata metadata) {
-        if (capturesLast()) {
-            pass(event, metadata, false);
-        }
-    }
-
-    /** The build fixes the priorities, but only the run knows the set of defaults. */
-    private boolean capturesLast() {
-        CaptureDeployment ready = capture;
-        return ready != null && ready.capturesLast();
+        pass(event, metadata, false);
     }
 
     void firedAsync(@ObservesAsync Object event, EventMetadata metadata) {

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
-import org.eeoutbox.spi.EventClasses;
+import org.eeoutbox.internal.reflect.EventClasses;
 
 /** A class of the application as CDI describes it, since Quarkus keeps no such description. Immutable. */
 public final class ReflectedType<X> extends ReflectedElement implements AnnotatedType<X> {

@@ -19,7 +19,7 @@ import org.eeoutbox.Inbox;
 import org.eeoutbox.Inbox.Outcome;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.jspecify.annotations.NullMarked;

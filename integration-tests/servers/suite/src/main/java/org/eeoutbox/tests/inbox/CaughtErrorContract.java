@@ -20,7 +20,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxTransactionRequiredException;
-import org.eeoutbox.spi.InboxCounts.Kind;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.eeoutbox.tests.TestDatabase;
 import org.eeoutbox.tests.inbox.Catchers.Task;
 import org.eeoutbox.tests.inbox.Catchers.Trouble;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.reactive.messaging.Message;
-import org.eeoutbox.spi.InboxCounts.Kind;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.junit.jupiter.api.Test;
 
 /** A message is acked after the commit, and nacked otherwise. */

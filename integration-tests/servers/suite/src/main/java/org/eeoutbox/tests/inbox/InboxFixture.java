@@ -11,7 +11,7 @@ import java.sql.Statement;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.eeoutbox.Inbox;
-import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.tests.TestDatabase;
 
 /** The beans and tables of the application that the inbox's contracts share, so that it is deployed once. */

@@ -10,7 +10,7 @@ import org.eeoutbox.Inbox.Outcome;
 import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.ReceivedEvent.Position;
-import org.eeoutbox.spi.InboxCounts.Kind;
+import org.eeoutbox.internal.consumer.InboxCounts.Kind;
 import org.junit.jupiter.api.Test;
 
 /** The order policy {@code reject}. */

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 import org.eeoutbox.Inbox;
 import org.eeoutbox.Outbox;
-import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.tests.Lab;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;

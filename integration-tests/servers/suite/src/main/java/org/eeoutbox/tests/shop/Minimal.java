@@ -24,9 +24,9 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.config.KnownKeys;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.spi.HeaderProvider;
-import org.eeoutbox.spi.KnownKeys;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.config.ChannelProperties;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.consumer.ConsumerPlan;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.IncomingChannel;
 import org.eeoutbox.relay.consumer.TypedConsumer;
-import org.eeoutbox.spi.MessagingKeys;
 
 /** Finds the application's typed consumers that get the events of an outgoing channel. Thread-safe. */
 final class ChannelConsumers {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.relay.CapturedEvents;
 import org.eeoutbox.internal.relay.CommittedEvents;
-import org.eeoutbox.spi.CapturedEvents;
 
 /**
  * What this node has seen of a test's events. It keeps the results for any event, since a consumer can finish before the

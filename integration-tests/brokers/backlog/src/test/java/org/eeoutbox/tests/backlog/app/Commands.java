@@ -10,7 +10,7 @@ import jakarta.transaction.Transactional;
 import java.io.IOException;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.spi.InboxCounts;
+import org.eeoutbox.internal.consumer.InboxCounts;
 
 /** Runs the tests' commands, {@code /command/argument/...}. */
 @WebServlet("/*")

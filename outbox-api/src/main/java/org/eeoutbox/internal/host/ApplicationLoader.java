@@ -1,6 +1,5 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.host;
 
-import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.reflect.Types;
 
 /** Where an extension finds what the application brings: its configuration, its descriptors, its classes. */

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

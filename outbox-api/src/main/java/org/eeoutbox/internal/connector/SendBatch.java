@@ -1,6 +1,8 @@
-package org.eeoutbox.spi.broker;
+package org.eeoutbox.internal.connector;
 
 import java.util.List;
+import org.eeoutbox.spi.broker.BoundChannel;
+import org.eeoutbox.spi.broker.SendAbortedException;
 
 /**
  * The payload in which a {@linkplain BoundChannel#pipelines pipelining} connector receives several events at once.

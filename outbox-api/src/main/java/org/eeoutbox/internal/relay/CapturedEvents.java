@@ -1,10 +1,11 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.relay;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.eeoutbox.spi.ShardId;
 
 /**
  * The events that one transaction has captured. Fired as a synchronous CDI event inside the transaction, once, when

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.reflect;
 
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.spi.Annotated;
@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.reflect.Types;
 
 /** The one rule by which the event classes of an application are found. */
 public final class EventClasses {

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.config;
 
 /** What the configuration keys of Reactive Messaging begin with. */
 public final class MessagingKeys {

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.config;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,11 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.ConfigKey;
-import org.eeoutbox.internal.config.ConfigKeys;
-import org.eeoutbox.internal.config.InvisibleCharacters;
-import org.eeoutbox.internal.config.Setting;
-import org.eeoutbox.internal.config.Spelling;
+import org.eeoutbox.spi.MappedEvent;
 
 /** The configuration keys of all modules of the outbox, so that a misspelt one can be told from a right one. */
 public final class KnownKeys {

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

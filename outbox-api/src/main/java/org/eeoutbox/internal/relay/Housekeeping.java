@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.relay;
 
 import java.util.function.BooleanSupplier;
 

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.payload;
 
 /** Which texts can be written in UTF-8. */
 public final class Utf8 {

@@ -1,9 +1,7 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.config;
 
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.Setting;
 
 /** Who publishes the events that this application stores. */
 public enum RelayMode {

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.consumer;
 
 import java.util.Set;
 

@@ -1,9 +1,10 @@
-package org.eeoutbox.spi.broker;
+package org.eeoutbox.internal.connector;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Arrays;
+import org.eeoutbox.spi.broker.BoundChannel;
 
 /** A {@linkplain BoundChannel#probe probe} that opens and closes a TCP connection. Thread-safe. */
 public final class TcpProbe {

@@ -1,4 +1,4 @@
-package org.eeoutbox.spi;
+package org.eeoutbox.internal.relay;
 
 /**
  * What is left to do for the outbox where an external reader publishes its events from the database's log. Nothing but
