@@ -14,16 +14,14 @@ public final class BrokerInput {
         consumers = new Consumers(
                 beans.select(ChannelExtension.class).get().registry(beans),
                 beans.select(Parking.class)::get,
-                /* parks= */ false,
-                /* reportsParked= */ false);
-        consumers.enableParking();
+                /* parks= */ true);
     }
 
     public void fromBroker(String channel, Envelope event) {
         consumers.fromBroker(channel, event);
     }
 
-    /** Throws what a consumer has thrown, unless the event was parked. */
+    /** Throws what a consumer has thrown, also if the event was parked. */
     public void report() {
         consumers.failures().report();
     }
