@@ -46,7 +46,7 @@ public final class JmsExample {
     /** Step 1, without its dependencies and its line for WildFly. */
     public void replaceTheSend() {
         unit = unit.replace("<properties>", code("<mapping-file>") + "<properties>");
-        settings = code("outbox.defaults");
+        settings = code("outbox.channels=orders");
         sources.put("OrderSender.java", code("outbox.append"));
     }
 
