@@ -15,8 +15,11 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import java.util.ArrayList;
 import java.util.List;
+import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.Rebalances;
+import org.eeoutbox.internal.connector.TcpProbe;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.kafka.KafkaBatchSize;
 import org.eeoutbox.internal.payload.SharedPayload;
@@ -117,7 +120,11 @@ class ArchitectureTest {
                     // Only reads a system property, as any other binding can.
                     .and(not(type(ApplicationServer.class)))
                     // Only saves a copy. In the public SPI it would make OutboxMessage mutable.
-                    .and(not(type(SharedPayload.class))));
+                    .and(not(type(SharedPayload.class)))
+                    // Plumbing without any state of the relay: a class loader, a key's name and a TCP connect.
+                    .and(not(type(ApplicationLoader.class)))
+                    .and(not(type(MessagingKeys.class)))
+                    .and(not(type(TcpProbe.class))));
 
     /** Every binding is instantiated, also in applications that use another broker. */
     @ArchTest

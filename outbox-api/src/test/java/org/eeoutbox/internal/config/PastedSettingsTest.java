@@ -34,27 +34,27 @@ class PastedSettingsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "~~outbox.defaults=3",
-                "a=b|~ ~ outbox.defaults=3|~",
-                "outbox.defaults~=~3",
-                "outbox.defaults ~: 3",
-                "outbox.defaults=~3~",
-                "# C:\\|~outbox.defaults=3",
-                "~outbox.defaults=\\|~~3",
-                "~mp.config.profile=dev|outbox.defaults=2|~%dev.outbox.defaults=3",
-                "mp.config.profile=dev|~outbox.defaults=2|%dev.outbox.defaults=3|~%prod.outbox.defaults=1"
+                "~~outbox.shards=3",
+                "a=b|~ ~ outbox.shards=3|~",
+                "outbox.shards~=~3",
+                "outbox.shards ~: 3",
+                "outbox.shards=~3~",
+                "# C:\\|~outbox.shards=3",
+                "~outbox.shards=\\|~~3",
+                "~mp.config.profile=dev|outbox.shards=2|~%dev.outbox.shards=3",
+                "mp.config.profile=dev|~outbox.shards=2|%dev.outbox.shards=3|~%prod.outbox.shards=1"
             })
     void readsTheKeyWithoutAWarning(String lines) throws IOException {
         for (char blank : new char[] {NO_BREAK, 0x202F, 0x2003, 0x3000, 0x200B, 0x200E, 0x2060, 0xFEFF}) {
-            assertThirdSet(file(lines.replace('~', blank), UTF_8));
+            assertThreeShards(file(lines.replace('~', blank), UTF_8));
         }
         for (Charset charset : List.of(ISO_8859_1, UTF_16)) {
-            assertThirdSet(file(lines, charset));
+            assertThreeShards(file(lines, charset));
         }
     }
 
-    private static void assertThirdSet(Config config) {
-        assertThat(new ConfigReader(config).get(Setting.DEFAULTS).number()).isEqualTo(3);
+    private static void assertThreeShards(Config config) {
+        assertThat(new ConfigReader(config).get(Setting.SHARDS).number()).isEqualTo(3);
         assertThat(warnings(config)).isEmpty();
     }
 
@@ -81,11 +81,12 @@ class PastedSettingsTest {
     void whatTheServerAlreadyReadsStaysAsItIs() throws IOException {
         String group = "mp.messaging.incoming.orders.group.id";
         ConfigReader reader = new ConfigReader(file(
-                "a=b|~shop.name=x|outbox.shards=4|~outbox.shards=2|note=a\\|~outbox.defaults=3|" + group + "=billing~",
+                "a=b|~shop.name=x|outbox.shards=4|~outbox.shards=2|note=a\\|~outbox.retention=3d|" + group
+                        + "=billing~",
                 UTF_8));
 
         assertThat(reader.text("shop.name")).isEmpty();
-        assertThat(reader.text("outbox.defaults")).isEmpty();
+        assertThat(reader.text("outbox.retention")).isEmpty();
         assertThat(reader.text("outbox.shards")).contains("4");
         assertThat(reader.text(group)).contains("billing" + NO_BREAK);
     }
@@ -100,7 +101,7 @@ class PastedSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"~outbox.defaults", "outbox.defaults~", "~mp.messaging.outgoing.orders.topic"})
+    @ValueSource(strings = {"~outbox.shards", "outbox.shards~", "~mp.messaging.outgoing.orders.topic"})
     void aKeyOfAnotherSourceIsReported(String key) {
         Config config = new SmallRyeConfigBuilder()
                 .withSources(new PropertiesConfigSource(Map.of(key.replace('~', NO_BREAK), "3"), "test", 100))

@@ -22,7 +22,7 @@ class RelaySettingsTest {
 
     @Test
     void hasPresets() {
-        assertThat(RelaySettings.read(Configured.with(), CHANNELS, Map.of(), DELIVERY))
+        assertThat(RelaySettings.read(Configured.with(), CHANNELS, DELIVERY))
                 .isEqualTo(new RelaySettings(
                         new RelayConfig(
                                 1_000,
@@ -73,7 +73,6 @@ class RelaySettingsTest {
                                 "outbox.log.aggregate-id", "true",
                                 "outbox.source", "https://shop.example/orders"),
                         CHANNELS,
-                        Map.of(),
                         DELIVERY))
                 .isEqualTo(new RelaySettings(
                         new RelayConfig(
@@ -112,14 +111,14 @@ class RelaySettingsTest {
         "false, 100"
     })
     void readsTheBacklogsShare(String text, int percent) {
-        assertThat(RelaySettings.read(Configured.with("outbox.relay.backlog-share", text), CHANNELS, Map.of(), DELIVERY)
+        assertThat(RelaySettings.read(Configured.with("outbox.relay.backlog-share", text), CHANNELS, DELIVERY)
                         .backlogShare())
                 .isEqualTo(percent);
     }
 
     @Test
     void aBatchSizeThatIsSetAlsoBoundsALoneShard() {
-        assertThat(RelaySettings.read(Configured.with("outbox.relay.batch-size", "1000"), CHANNELS, Map.of(), DELIVERY)
+        assertThat(RelaySettings.read(Configured.with("outbox.relay.batch-size", "1000"), CHANNELS, DELIVERY)
                         .relay()
                         .loneShardGrows())
                 .isFalse();
@@ -140,7 +139,6 @@ class RelaySettingsTest {
                         "outbox.health.max-age",
                         "OFF"),
                 CHANNELS,
-                Map.of(),
                 DELIVERY);
         assertThat(settings.relay().maxHold()).hasSeconds(2);
         assertThat(settings.relay().batchBytes()).isEqualTo(1_048_576);
@@ -154,7 +152,6 @@ class RelaySettingsTest {
                         Configured.with(
                                 "outbox.channel.orders.max-rate", "5", "outbox.channel.orders@mailer.max-rate", "off"),
                         Set.of("orders", "orders@billing", "orders@mailer"),
-                        Map.of(),
                         DELIVERY)
                 .relay();
 
@@ -190,7 +187,7 @@ class RelaySettingsTest {
         "outbox.source, not a uri, a URI reference",
     })
     void saysKeyValueAndRule(String key, String value, String rule) {
-        assertThatThrownBy(() -> RelaySettings.read(Configured.with(key, value), CHANNELS, Map.of(), DELIVERY))
+        assertThatThrownBy(() -> RelaySettings.read(Configured.with(key, value), CHANNELS, DELIVERY))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageStartingWith("'" + key + "' is '" + value + "'; it must be ")
                 .hasMessageContaining(rule);

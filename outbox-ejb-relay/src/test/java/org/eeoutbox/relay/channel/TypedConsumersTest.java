@@ -56,7 +56,6 @@ import org.eeoutbox.relay.delivery.park.ParkedCopy;
 import org.eeoutbox.relay.delivery.route.Routes;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
-import org.eeoutbox.relay.engine.RelayConfig;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -206,13 +205,6 @@ class TypedConsumersTest {
         @Override
         @Incoming("in")
         @Idempotent("shipping")
-        void on(Plain event) {}
-    }
-
-    /** Up to release 5, its consumer had the name of this class. */
-    static class Overriding extends IdempotentPojo {
-        @Override
-        @Incoming("in")
         void on(Plain event) {}
     }
 
@@ -436,6 +428,8 @@ class TypedConsumersTest {
                 List.of(Raw.class, OwnSource.class, PojoAndBytes.class),
                 IN + "connector",
                 "outbox-keeping-kafka",
+                IN + "group.id",
+                "mine",
                 IN + "value.deserializer",
                 Length.class.getName());
         EventMetadata metadata = ParkedCopy.metadata(Map.of("outbox.topic", "in", "ce.id", "1"));
@@ -444,24 +438,6 @@ class TypedConsumersTest {
                 .isEmpty();
 
         assertThat(RECEIVED).containsExactlyInAnyOrder(new Plain(3), "abc");
-    }
-
-    @Test
-    void aConsumersChannelGetsTheSettingsOfItsFormerName() {
-        start(
-                List.of(Raw.class, OwnSource.class, Overriding.class),
-                IN + "connector",
-                "outbox-keeping-kafka",
-                "outbox.consumer.in.on-failure",
-                "park",
-                "outbox.channel.in@Overriding.max-rate",
-                "9000");
-
-        RelaySettings settings =
-                container.select(ChannelExtension.class).get().settings().orElseThrow();
-        assertThat(settings.relay().policies())
-                .extractingByKey("in@billing")
-                .returns(9000, RelayConfig.Policy::maxRate);
     }
 
     @Test
@@ -475,6 +451,8 @@ class TypedConsumersTest {
     void incomingChannelsGetDefaultsAndExplicitSettingsWin() {
         start(
                 List.of(Raw.class, Pojo.class, OwnTopic.class),
+                "outbox.messaging.derived-names",
+                "true",
                 IN + "connector",
                 "keeping-kafka",
                 IN + "group.id",
@@ -503,6 +481,8 @@ class TypedConsumersTest {
     void aViewHasNoGroupUnlessItsNodesShareState(String connector, boolean inbox, String onFailure, boolean grouped) {
         start(
                 List.of(Raw.class, OwnSource.class, inbox ? IdempotentPojo.class : Pojo.class),
+                "outbox.messaging.derived-names",
+                "true",
                 IN + "connector",
                 connector,
                 IN + "commit-strategy",
@@ -513,11 +493,13 @@ class TypedConsumersTest {
         assertThat(attributes("in").containsKey("group.id")).isEqualTo(grouped);
     }
 
-    /** It is the group of release 5, although no consumer has that name. Another one would read the topic again. */
+    /** No consumer has that name, but existing groups do. Another one would read the topic again. */
     @Test
     void theDefaultGroupComesFromTheAnnotationsBesideIncoming() {
         start(
                 List.of(Raw.class, Renamed.class, NamedOnTheBean.class, Implementing.class),
+                "outbox.messaging.derived-names",
+                "true",
                 IN + "connector",
                 "keeping-kafka");
 
@@ -540,6 +522,8 @@ class TypedConsumersTest {
         try {
             start(
                     List.of(Raw.class, Pojo.class, OwnTopic.class),
+                    "outbox.messaging.derived-names",
+                    "true",
                     IN + "connector",
                     "keeping-kafka",
                     IN + attribute,
@@ -560,6 +544,8 @@ class TypedConsumersTest {
         try (TestLog log = new TestLog()) {
             start(
                     List.of(Raw.class, IdempotentPojo.class, OwnTopic.class),
+                    "outbox.messaging.derived-names",
+                    "true",
                     "outbox.messaging.strict",
                     "true",
                     IN + "connector",

@@ -79,10 +79,6 @@ class RetrySettingsTest {
     @Test
     void theKeysOfIsolationFallBackTooAndCanBeTurnedOffForOneConsumer() {
         Map<String, String> settings = Map.of(
-                "outbox.consumer.on-failure",
-                "park",
-                "outbox.consumer.circuit-breaker",
-                "true",
                 ORDERS + ".park-slower-than",
                 "500ms",
                 ORDERS + "@Mailer.circuit-breaker",
@@ -101,7 +97,7 @@ class RetrySettingsTest {
     @ParameterizedTest
     @CsvSource({".circuit-breaker, true", "@billing.circuit-breaker, true", "@Mailer.park-slower-than, 1s"})
     void aChannelsOwnKeyOfIsolationNeedsParking(String key, String value) {
-        assertThatThrownBy(() -> plan(Map.of(ORDERS + key, value)))
+        assertThatThrownBy(() -> plan(Map.of(ORDERS + key, value, ORDERS + ".on-failure", "retry")))
                 .hasMessageContainingAll(
                         "'" + ORDERS + key + "' needs parking", "Set 'outbox.consumer.orders.on-failure' to 'park'");
     }
@@ -119,11 +115,13 @@ class RetrySettingsTest {
                 "10min");
         ConsumerPlan plan = plan(settings);
 
+        var isolation = new IsolationSettings(Optional.empty(), true);
         assertThat(plan.retries().of("billing"))
-                .isEqualTo(RetryPolicy.of(new Retry(3, Duration.ofSeconds(1), Duration.ofMinutes(1))));
+                .isEqualTo(new RetryPolicy(
+                        new Retry(3, Duration.ofSeconds(1), Duration.ofMinutes(1)), false, List.of(), isolation));
         assertThat(plan.retries().of("Mailer"))
                 .isEqualTo(new RetryPolicy(
-                        new Retry(300, Duration.ofMinutes(10), Duration.ofMinutes(10)), true, List.of()));
+                        new Retry(300, Duration.ofMinutes(10), Duration.ofMinutes(10)), true, List.of(), isolation));
         assertThat(KnownKeys.strangers(config(settings))).isEmpty();
         assertThat(unread(settings)).isEmpty();
     }

@@ -117,6 +117,9 @@ class NodeMetricsTest implements Host {
                 Map.entry(channel + "bootstrap.servers", "unused.invalid:9092"),
                 Map.entry(channel + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer"),
                 Map.entry("mp.messaging.incoming.orders-loopback.connector", "smallrye-kafka"),
+                Map.entry("mp.messaging.incoming.orders-loopback.group.id", "shop"),
+                // The store in memory cannot park.
+                Map.entry("outbox.consumer.on-failure", "retry"),
                 Map.entry(channel + "acks", "all"),
                 Map.entry(channel + "max-inflight-messages", "10000"));
         ConfigProviderResolver.instance()

@@ -45,8 +45,7 @@ class CrashGuardTest {
 
     /** One start of the application, with its connection to the journal. */
     private final class Jvm implements CallJournal {
-        final NodeRecord record =
-                new NodeRecord(UUID.randomUUID(), () -> Optional.of(this), Set.of("orders"), clock::get);
+        final NodeRecord record = new NodeRecord(UUID.randomUUID(), () -> this, Set.of("orders"), clock::get);
         final CrashGuard guard = new CrashGuard(record, Call::eventId);
         final AtomicInteger statements = new AtomicInteger();
         volatile boolean cut;

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.eeoutbox.relay.delivery.isolation.Traffic.NEVER;
 
-import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.LongStream;
-import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Arrival;
 import org.eeoutbox.relay.delivery.isolation.Traffic.Reply;
@@ -22,9 +21,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that sound events get through. {@code -Dprogress.seeds=N} runs more seeds, and {@code -Dprogress.first=N} begins with another. */
 class ProgressTest {
+
+    private static final int DEFAULT_ATTEMPTS = Integer.parseInt(Setting.CONSUMER_ATTEMPTS_MAX.fallback());
 
     private final Logger log = Logger.getLogger("org.eeoutbox");
     private final Level level = log.getLevel();
@@ -94,9 +96,10 @@ class ProgressTest {
         return new ModelNode(traffic).run().waits;
     }
 
-    @Test
-    void threeCallsHangAndAnotherFailsOnce() {
-        Traffic traffic = Traffic.with(false, NEVER)
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void threeCallsHangAndAnotherFailsOnce(int concurrency) {
+        Traffic traffic = Traffic.with(concurrency, false, NEVER)
                 .add(0, 3, Reply.HANGS, false)
                 .add(20_000, 1, Reply.FAILS_SLOWLY, true)
                 .add(25_000, 110, Reply.SUCCEEDS, false);
@@ -104,40 +107,47 @@ class ProgressTest {
         assertThat(waits(traffic)).hasSize(110).containsOnly(0L);
     }
 
-    @Test
-    void aWorkingServiceRejectsAnImport() {
-        Traffic traffic =
-                Traffic.with(true, 60_000).add(0, 100, Reply.FAILS, false).add(50_000, 140, Reply.SUCCEEDS, false);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aWorkingServiceRejectsAnImport(int concurrency) {
+        Traffic traffic = Traffic.with(concurrency, true, 60_000)
+                .add(0, 100, Reply.FAILS, false)
+                .add(50_000, 140, Reply.SUCCEEDS, false);
 
         assertThat(waits(traffic)).hasSize(140).allMatch(wait -> wait < 100);
     }
 
-    @Test
-    void callsStickFor65Seconds() {
-        Traffic traffic = Traffic.with(true, 60_000).add(0, 170, Reply.SUCCEEDS, false);
+    @ParameterizedTest
+    @CsvSource({"1, 7, 82000", "2, 8, 75000"})
+    void callsStickFor65Seconds(int concurrency, int stuck, long longestWait) {
+        Traffic traffic = Traffic.with(concurrency, true, 60_000).add(0, 170, Reply.SUCCEEDS, false);
         traffic.outages().add(new Traffic.Outage(0, 65_000, Reply.STICKS));
 
         ModelNode node = new ModelNode(traffic).run();
 
-        assertThat(node.running).hasSize(8);
-        assertThat(node.waits).hasSize(162).allMatch(wait -> wait <= 75_000);
+        assertThat(node.running).hasSize(stuck);
+        assertThat(node.waits).hasSize(170 - stuck).allMatch(wait -> wait <= longestWait);
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 10000", "6, 15000"})
-    void severalEventsHangInARow(int hanging, long longestWait) {
-        Traffic traffic =
-                Traffic.with(false, 60_000).add(0, hanging, Reply.HANGS, false).add(3_000, 600, Reply.SUCCEEDS, false);
+    @CsvSource({"1, 1, 5000", "1, 3, 15000", "1, 4, 17000", "1, 6, 37000", "2, 4, 10000", "2, 6, 15000"})
+    void severalEventsHangInARow(int concurrency, int hanging, long longestWait) {
+        Traffic traffic = Traffic.with(concurrency, false, 60_000)
+                .add(0, hanging, Reply.HANGS, false)
+                .add(3_000, 600, Reply.SUCCEEDS, false);
 
-        assertThat(waits(traffic)).hasSize(600).allMatch(wait -> wait <= longestWait);
+        List<Long> waits = waits(traffic);
+        assertThat(waits).hasSize(600);
+        assertThat(Collections.max(waits)).isLessThanOrEqualTo(longestWait);
     }
 
-    @Test
-    void slowCallsThatSucceedKeepTheirRate() {
-        Traffic traffic = Traffic.with(true, 60_000).add(0, 100, Reply.SUCCEEDS_SLOWLY, false);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void slowCallsThatSucceedKeepTheirRate(int concurrency) {
+        Traffic traffic = Traffic.with(concurrency, true, 60_000).add(0, 100, Reply.SUCCEEDS_SLOWLY, false);
 
-        // Two calls begin every five seconds.
-        assertThat(waits(traffic)).hasSize(100).allMatch(wait -> wait <= 250_000);
+        // As many calls as the concurrency allows begin every five seconds.
+        assertThat(waits(traffic)).hasSize(100).allMatch(wait -> wait <= 500_000 / concurrency);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -149,7 +159,7 @@ class ProgressTest {
         "three aggregates, 2, 3, false, true",
         "one event in four needs no service, 2, 3600, true, true"
     })
-    void setThreeOutlastsAnOutageOfTwoHours(
+    void theDefaultAttemptsOutlastAnOutageOfTwoHours(
             String name, int secondsApart, int aggregates, boolean earlyReturns, boolean tenAttemptsAreTooFew) {
         long twoHours = 7_200_000;
         List<Arrival> arrivals = new ArrayList<>();
@@ -159,30 +169,27 @@ class ProgressTest {
         }
         List<Traffic.Outage> outage = List.of(new Traffic.Outage(0, twoHours, Reply.FAILS));
 
-        ModelNode second = new ModelNode(new Traffic(2, true, true, 10, 60_000, arrivals, outage)).run();
-        ModelNode third =
-                new ModelNode(new Traffic(2, true, true, attemptsOfSetThree(), 60_000, arrivals, outage)).run();
+        for (int concurrency : List.of(1, 2)) {
+            ModelNode ten = new ModelNode(new Traffic(concurrency, true, true, 10, 60_000, arrivals, outage)).run();
+            ModelNode node = new ModelNode(
+                            new Traffic(concurrency, true, true, DEFAULT_ATTEMPTS, 60_000, arrivals, outage))
+                    .run();
 
-        assertThat(!second.quarantined.isEmpty()).as(name).isEqualTo(tenAttemptsAreTooFew);
-        assertThat(third.quarantined).isEmpty();
-        assertThat(third.effects.stream().collect(groupingBy(Arrival::aggregate)))
-                .isEqualTo(arrivals.stream().collect(groupingBy(Arrival::aggregate)));
+            assertThat(!ten.quarantined.isEmpty())
+                    .as("%s, %d calls", name, concurrency)
+                    .isEqualTo(tenAttemptsAreTooFew);
+            assertThat(node.quarantined).isEmpty();
+            assertThat(node.effects.stream().collect(groupingBy(Arrival::aggregate)))
+                    .isEqualTo(arrivals.stream().collect(groupingBy(Arrival::aggregate)));
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"23, 0", "26, 1"})
-    void setThreeQuarantinesAPoisonEventAfterAboutADay(int hours, int quarantined) {
-        Traffic traffic = new Traffic(2, true, true, attemptsOfSetThree(), 60_000, new ArrayList<>(), List.of())
+    @CsvSource({"1, 23, 0", "1, 26, 1", "2, 23, 0", "2, 26, 1"})
+    void theDefaultAttemptsQuarantineAPoisonEventAfterAboutADay(int concurrency, int hours, int quarantined) {
+        Traffic traffic = new Traffic(concurrency, true, true, DEFAULT_ATTEMPTS, 60_000, new ArrayList<>(), List.of())
                 .add(0, 1, Reply.FAILS, false)
                 .add(hours * 3_600_000L, 1, Reply.SUCCEEDS, false);
         assertThat(new ModelNode(traffic).run().quarantined).hasSize(quarantined);
-    }
-
-    private static int attemptsOfSetThree() {
-        return new ConfigReader(new SmallRyeConfigBuilder()
-                        .withDefaultValue("outbox.defaults", "3")
-                        .build())
-                .get(Setting.CONSUMER_ATTEMPTS_MAX, "orders")
-                .number();
     }
 }

@@ -57,9 +57,9 @@ record Traffic(
 
     record Outage(long from, long until, Reply reply) {}
 
-    /** The README's settings, without events. */
-    static Traffic with(boolean breaker, long timeout) {
-        return new Traffic(2, true, breaker, 10, timeout, new ArrayList<>(), new ArrayList<>());
+    /** The settings of a fixed case, without events. */
+    static Traffic with(int concurrency, boolean breaker, long timeout) {
+        return new Traffic(concurrency, true, breaker, 10, timeout, new ArrayList<>(), new ArrayList<>());
     }
 
     /** An hour of bursts and outages. */

@@ -108,21 +108,19 @@ class HeartbeatTest implements NodeDirectory {
     }
 
     @Override
-    public Optional<Set<String>> paused() {
-        return readable ? Optional.of(Set.of()) : Optional.empty();
+    public Set<String> paused() {
+        if (!readable) {
+            throw new OutboxStoreException("Permission denied.");
+        }
+        return Set.of();
     }
 
     @Override
     public void register(List<Subscription> consumers) {}
 
     @Override
-    public Optional<CallJournal> journal() {
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean isOffered(String channel) {
-        throw new AssertionError("Only a former name needs this.");
+    public CallJournal journal() {
+        return new EmptyJournal();
     }
 
     @Override

@@ -29,7 +29,7 @@ class OtherNodesTest implements NodeDirectory {
     private final Set<UUID> running = new HashSet<>(Set.of(own.id(), other.id()));
     private final Set<UUID> silent = new HashSet<>();
     private final List<String> statements = new ArrayList<>();
-    private boolean migrated = true;
+    private boolean granted = true;
     private boolean denied;
     private int second;
     private final OtherNodes nodes = new OtherNodes(own, () -> this);
@@ -48,35 +48,35 @@ class OtherNodesTest implements NodeDirectory {
             () -> Duration.ofSeconds(second).toNanos());
 
     @Override
-    public Optional<Set<String>> paused() {
-        return Optional.of(Set.of("from the old query"));
+    public Set<String> paused() {
+        return Set.of("from the pauses alone");
     }
 
     @Override
     public void register(List<Subscription> consumers) {}
 
     @Override
-    public Optional<CallJournal> journal() {
-        if (denied) {
-            throw new OutboxStoreException("Permission denied.");
-        }
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean isOffered(String channel) {
-        throw new AssertionError("Only a former name needs this.");
+    public CallJournal journal() {
+        return new EmptyJournal() {
+            @Override
+            public void renew(UUID node, Set<String> channels) {
+                if (denied) {
+                    throw new OutboxStoreException("Permission denied.");
+                }
+                super.renew(node, channels);
+            }
+        };
     }
 
     @Override
     public boolean describe(NodeDescription node) {
         statements.add("describe at " + second);
-        return migrated;
+        return granted;
     }
 
     @Override
     public Optional<Poll> poll() {
-        return migrated ? Optional.of(new Poll(Set.of("orders@bill"), running, silent)) : Optional.empty();
+        return granted ? Optional.of(new Poll(Set.of("orders@bill"), running, silent)) : Optional.empty();
     }
 
     @Override
@@ -115,7 +115,7 @@ class OtherNodesTest implements NodeDirectory {
 
         assertThat(statements).containsExactly("describe at 0", "read at 1");
         assertThat(poll.isExpired()).isFalse();
-        assertThat(poll.read()).contains(Set.of("orders@bill"));
+        assertThat(poll.read()).containsExactly("orders@bill");
     }
 
     @Test
@@ -129,14 +129,14 @@ class OtherNodesTest implements NodeDirectory {
     }
 
     @Test
-    void withoutTheTableThePausesAreStillReadAndAMigrationIsNoticed() {
+    void withoutTheGrantThePausesAreStillReadAndANewGrantIsNoticed() {
         beatUntil(100);
-        migrated = false;
+        granted = false;
         beatUntil(200);
-        assertThat(poll.read()).contains(Set.of("from the old query"));
+        assertThat(poll.read()).containsExactly("from the pauses alone");
         assertThat(nodes.differ()).isFalse();
 
-        migrated = true;
+        granted = true;
         beatUntil(702);
 
         assertThat(statements).endsWith("describe at 100", "describe at 700", "read at 701");

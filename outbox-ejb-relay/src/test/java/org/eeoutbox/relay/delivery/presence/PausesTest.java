@@ -32,7 +32,8 @@ class PausesTest {
             Duration.ZERO,
             this::nanoTime);
     private final Heartbeat heartbeat = new Heartbeat(own, this::directory, () -> null, poll, this::nanoTime);
-    private Optional<Set<String>> paused = Optional.of(Set.of());
+    private Set<String> paused = Set.of();
+    private boolean denied;
     private boolean down;
     private boolean readOnly;
     private int second;
@@ -48,6 +49,7 @@ class PausesTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "paused" -> read();
                     case "register" -> report();
+                    case "journal" -> new EmptyJournal();
                     default -> Optional.empty();
                 });
     }
@@ -56,6 +58,9 @@ class PausesTest {
         reads.add(second);
         if (down) {
             throw new OutboxStoreException("Connection refused.");
+        }
+        if (denied) {
+            throw new OutboxStoreException("Permission denied.");
         }
         return paused;
     }
@@ -84,7 +89,7 @@ class PausesTest {
 
     @Test
     void aPauseOnAnotherApplicationsChannelChangesNothing() {
-        paused = Optional.of(Set.of("invoices@mailer"));
+        paused = Set.of("invoices@mailer");
         beatUntil(11);
 
         assertThat(pauses.waitingChannels()).isEmpty();
@@ -118,8 +123,10 @@ class PausesTest {
     }
 
     @Test
-    void tablesThatAreTooOldAreReadEveryTwentySecondsAndGetNoReport() {
-        paused = Optional.empty();
+    void tablesThatMayNotBeReadAreTriedEveryTwentySecondsAndGetNoReport() {
+        denied = true;
+        assertThat(poll.catchUp()).as("deliveries go on").isTrue();
+        reads.clear();
         beatUntil(41);
 
         assertThat(reads).containsExactly(0, 20, 40);
