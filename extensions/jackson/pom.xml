@@ -63,6 +63,14 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <!-- The break that the changelog's upgrade steps list. -->
+        <configuration>
+          <parameter>
+            <excludes combine.children="append">
+              <exclude>@java.lang.Deprecated</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
       </plugin>
     </plugins>
   </build>

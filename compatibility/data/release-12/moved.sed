@@ -1,4 +1,4 @@
-# The internal classes and methods that releases 6 to 12 have changed, for the sources that earlier releases share.
+# The internal classes and methods that releases 6 to 13 have changed, for the sources that earlier releases share.
 s/org\.eeoutbox\.jpa\.store\.JdbcOutboxStore/org.eeoutbox.jpa.store.relay.JdbcOutboxStore/
 s/\([ (]\)TransactionSql/\1org.eeoutbox.jpa.provider.TransactionSql/
 s/\([ (]\)Transactions\./\1NarayanaServices./g

@@ -95,7 +95,8 @@ class UpgradePagesIT {
         "release-8, 8",
         "release-10, 9",
         "release-11, 10",
-        "release-12, 10"
+        "release-12, 10",
+        "release-13, 10"
     })
     void theStepsUpgradeTheTablesAndTheRoles(String release, int version) throws IOException, SQLException {
         install(release, version);

@@ -10,18 +10,20 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs the tests of release 9's guide, unchanged and on its set of defaults, with today's test kit. */
+/** Runs the tests of the last release's guide, unchanged and with its settings, with today's test kit. */
 class ReleasedGuideTest {
-    private static final Path SOURCES = Guide.CHECKOUT.resolve("compatibility/apps/release-9/guide/src");
+    private static final Path SOURCES = Guide.CHECKOUT.resolve("compatibility/apps/release-13/guide/src");
 
     /** Where the guide's contract test looks. */
     private static final Path CONTRACT = Path.of("outbox-contract.json");
 
     @Test
     void itsTestsPass() throws IOException {
-        Project project = new Project().properties("outbox.defaults=3");
+        Project project = new Project()
+                .properties(
+                        Files.readString(SOURCES.resolve("main/resources/META-INF/microprofile-config.properties")));
         sourcesIn("main").forEach(project::java);
-        assertThat(sourcesIn("test")).hasSize(5);
+        assertThat(sourcesIn("test")).hasSize(4);
         sourcesIn("test").forEach(project::test);
         Files.copy(SOURCES.resolveSibling(CONTRACT), CONTRACT, StandardCopyOption.REPLACE_EXISTING);
         try {

@@ -151,7 +151,7 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitOutput(INVOICES, "\"total\":42");
-        awaitLog("OUTBOX-395 Using outbox.defaults=5");
+        awaitLog("OUTBOX-395 Allow 10 connections");
         page.next("MySQL"); // ProductionPath runs it.
     }
 

@@ -5,30 +5,44 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
+import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.KafkaBroker;
+import org.eeoutbox.lab.MySql;
+import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.ParcelApi;
 import org.eeoutbox.tests.quickstart.ShopClient;
 
 /**
- * Runs {@link Payments} twice on one database: with the jars of a release, and with today's. Each WAR has its own class loader,
+ * Runs {@link Payments} twice on Payara Micro and one database: with the jars of the last release, and with today's. Each WAR has its own class loader,
  * relay and Kafka consumer group. It reads a topic of its own and {@link #BOTH}, so a test chooses who receives a record.
  */
-final class MixedCluster extends ReleaseCluster {
+final class MixedCluster {
 
     enum Node {
         OLD,
@@ -51,6 +65,20 @@ final class MixedCluster extends ReleaseCluster {
 
     static final String BOTH = "both";
 
+    private static final String LAST_RELEASE = "cf358d619";
+
+    /** Without this line, release 13 has the defaults of release 1. */
+    private static final String OLD_CONFIG = "outbox.defaults=5\n";
+
+    private static final String UNIT = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="payments">
+                <jta-data-source>jdbc/payments</jta-data-source>
+                <mapping-file>META-INF/outbox-orm.xml</mapping-file>
+              </persistence-unit>
+            </persistence>
+            """;
+
     private static final String CONFIG = """
             node=%1$s
             outbox.schema=%2$s
@@ -68,40 +96,74 @@ final class MixedCluster extends ReleaseCluster {
             mp.messaging.incoming.payments.auto.commit.interval.ms=100
             """;
 
-    private final String release;
+    private final Path directory;
+    private DatabaseServer database;
+    private PayaraMicro server;
+    private KafkaBroker kafka;
+    private KafkaProducer<String, String> producer;
     private Admin admin;
 
-    MixedCluster(Path directory, String release) {
-        super(directory);
-        this.release = release;
+    MixedCluster(Path directory) {
+        this.directory = directory;
     }
 
     static ConditionFactory eventually() {
         return await().atMost(ShopClient.TIMEOUT).pollInterval(Duration.ofMillis(50));
     }
 
-    @Override
+    /** Starts Payara Micro and Kafka, without an application. The database is closed with them. */
     void start(DatabaseServer started) throws SQLException {
-        super.start(started);
+        database = started;
+        String url = database.jdbcUrl()
+                + (database.product() == DatabaseProduct.MYSQL ? "?" + MySql.NO_CLIENT_CERTIFICATE : "");
+        server = PayaraMicro.builder()
+                .quickStart()
+                .directory(directory.resolve("payara"))
+                .library(database.product().driverJar())
+                .jdbcResource(JdbcResource.of("jdbc/payments", database).with("URL", url))
+                .autodeploy()
+                .start();
+        kafka = KafkaBroker.builder().fast().start();
+        Map<String, Object> client = Map.of("bootstrap.servers", kafka.bootstrapServers());
+        producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
         execute("CREATE TABLE effect (id serial, consumer text, account text, number int, node text)");
         execute("CREATE TABLE failure (node text, account text, number int)");
         execute("CREATE TABLE poison (consumer text, account text, number int)");
         List.of(Node.OLD.id(), Node.NEW.id(), BOTH).forEach(topic -> kafka.createTopic(topic, 1));
-        admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()));
+        admin = Admin.create(client);
     }
 
     void deploy(Node node, String schemaMode) throws IOException {
-        War war = node == Node.NEW ? currentWar(node.id()) : releasedWar(node.id(), release);
-        war.withClass(ParcelApi.class)
+        String config = CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat());
+        War war = (node == Node.NEW ? currentWar() : releasedWar())
+                .withClass(ParcelApi.class)
                 .withClass(Payments.class)
-                .withResource(
-                        GettingStarted.CONFIG,
-                        CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat()));
+                .withResource("META-INF/persistence.xml", UNIT)
+                .withResource(GettingStarted.CONFIG, node == Node.NEW ? config : config + OLD_CONFIG);
         server.deploy(war.path());
     }
 
+    private War currentWar() throws IOException {
+        return War.create(warOf(Node.NEW)).withLibrariesOf(GettingStarted.WAR, jar -> true);
+    }
+
+    private War releasedWar() throws IOException {
+        War war = War.create(warOf(Node.OLD))
+                .withLibrariesOf(
+                        GettingStarted.WAR,
+                        jar -> !jar.matches("outbox-(api|jpa|ejb-relay|hibernate|kafka|connector-support)-\\d.*"));
+        for (String module : List.of("api", "jpa", "ejb-relay")) {
+            war.withLibrary(ReleasedJars.of(LAST_RELEASE, module));
+        }
+        return war;
+    }
+
+    private Path warOf(Node node) {
+        return directory.resolve(node.id() + ".war");
+    }
+
     void undeploy(Node node) throws IOException {
-        server.undeploy(warOf(node.id()));
+        server.undeploy(warOf(node));
     }
 
     void post(Node node, String path) throws IOException, InterruptedException {
@@ -110,8 +172,23 @@ final class MixedCluster extends ReleaseCluster {
 
     /** Sends an account's payment as another application's outbox does. Its number is its sequence. */
     RecordMetadata send(String topic, String account, int number) throws InterruptedException, ExecutionException {
-        ProducerRecord<String, String> record = payment(topic, account, number);
-        record.headers().add("ce_time", Instant.now().toString().getBytes(UTF_8));
+        String json = "{\"account\":\"" + account + "\",\"number\":" + number + "}";
+        var record = new ProducerRecord<>(topic, account, json);
+        Map.ofEntries(
+                        Map.entry("content-type", "application/json"),
+                        Map.entry("ce_specversion", "1.0"),
+                        Map.entry("ce_id", UUID.nameUUIDFromBytes(json.getBytes(UTF_8))),
+                        Map.entry("ce_source", "/bank"),
+                        Map.entry("ce_type", "paid"),
+                        Map.entry("ce_time", Instant.now()),
+                        Map.entry("ce_schemaversion", 1),
+                        Map.entry("ce_channel", "payments"),
+                        Map.entry("ce_aggregatetype", "account"),
+                        Map.entry("ce_subject", account),
+                        Map.entry("ce_sequence", number),
+                        Map.entry("ce_previoussequence", number - 1))
+                .forEach((name, value) ->
+                        record.headers().add(name, value.toString().getBytes(UTF_8)));
         return producer.send(record).get();
     }
 
@@ -126,11 +203,34 @@ final class MixedCluster extends ReleaseCluster {
         });
     }
 
-    @Override
-    void close() throws Exception {
-        if (admin != null) {
-            admin.close();
+    DataSource dataSource() {
+        return database.dataSource();
+    }
+
+    void execute(String statement) throws SQLException {
+        try (Connection connection = database.dataSource().getConnection();
+                Statement sql = connection.createStatement()) {
+            sql.execute(statement);
         }
-        super.close();
+    }
+
+    List<String> column(String query) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = database.dataSource().getConnection();
+                Statement sql = connection.createStatement();
+                ResultSet rows = sql.executeQuery(query)) {
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+        }
+        return values;
+    }
+
+    void close() throws Exception {
+        for (AutoCloseable each : new AutoCloseable[] {admin, server, producer, kafka, database}) {
+            if (each != null) {
+                each.close();
+            }
+        }
     }
 }

@@ -24,7 +24,7 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.spi.FailureClassifier;
 
-/** The application of {@link RollingUpgradeIT}. It also runs on the jars of b98b54c4, and so must use nothing newer. */
+/** The application of {@link RollingUpgradeIT}. It also runs on the jars of the last release, and so must use nothing newer. */
 @Path("payments")
 @ApplicationScoped
 public class Payments {

@@ -8,105 +8,54 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.lab.ReleasedExample;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.Server;
 import org.eeoutbox.tests.quickstart.ShopClient;
-import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples as each release compiled and configured them, with today's jars. */
+/** The examples as the last release compiled and configured them, with today's jars. They log no warning, as on that release. */
 class ReleasedWarIT {
-    /** These releases have not changed the example, which is recorded only for the earlier one. */
-    private static final Map<String, String> UNCHANGED_SINCE =
-            Map.of("release-5/billing", "release-4", "release-6/orders", "release-5");
+    private static final Path APPS = GettingStarted.CHECKOUT.resolve("compatibility/apps/release-13");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    /** These examples logged no warning on their own releases. Release 10's are on set 4, and the later ones on set 5. */
-    @Nested
-    class SinceRelease10 {
-        @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11", "release-12"})
-        void anOrderIsPublishedAndBilled(String release) throws Exception {
-            assertNoWarning(billAnOrder(release));
-        }
-
-        @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11", "release-12"})
-        void theQuickstartDelivers(String release) throws Exception {
-            assertNoWarning(runTheQuickstart(release));
-        }
-
-        @ParameterizedTest
-        @ValueSource(strings = {"release-10", "release-11", "release-12"})
-        void eachTenantGetsItsOwnInvoice(String release) throws Exception {
-            assertNoWarning(billTwoTenants(release));
-        }
-
-        private static void assertNoWarning(List<String> log) {
-            assertThat(log)
-                    .filteredOn(line -> line.contains("OUTBOX-") || line.contains("eeoutbox"))
-                    .isNotEmpty()
-                    .noneMatch(Pattern.compile("WARN|SEVERE|ERROR").asPredicate());
-        }
-    }
-
-    /** Release 7 has the classes and configuration of release 6. */
-    @ParameterizedTest
-    @ValueSource(strings = {"release-1", "release-3", "release-4", "release-5", "release-6", "release-8", "release-9"})
-    void anOrderIsPublishedAndBilled(String release) throws Exception {
-        billAnOrder(release);
-    }
-
-    /** Returns the logs of both servers. */
-    private List<String> billAnOrder(String release) throws Exception {
+    @Test
+    void anOrderIsPublishedAndBilled() throws Exception {
         try (Postgres postgres = Postgres.start();
                 KafkaBroker kafka = KafkaBroker.builder().fast().start()) {
             kafka.createTopic("orders", 3);
             kafka.createTopic("invoices", 3);
-            try (PayaraMicro orders = start(release, "orders", postgres, kafka)) {
+            try (PayaraMicro orders = start("orders", postgres, kafka)) {
                 orders.awaitReady(orders.uri().resolve("api/application.wadl"), ShopClient.TIMEOUT);
                 new ShopClient(orders.uri().resolve("api/"))
                         .post("orders", "application/json", "{\"customer\":\"ada\",\"total\":19.99}");
 
-                try (PayaraMicro billing = start(release, "billing", postgres, kafka)) {
+                try (PayaraMicro billing = start("billing", postgres, kafka)) {
                     ShopClient invoices = new ShopClient(billing.uri().resolve("api/customers/ada/"));
                     billing.awaitReady(invoices.api().resolve("invoices"), ShopClient.TIMEOUT);
                     await().atMost(ShopClient.TIMEOUT)
                             .untilAsserted(
                                     () -> assertThat(invoices.get("invoices")).containsOnlyOnce("19.99"));
-                    return (Files.readString(orders.log()) + Files.readString(billing.log()))
-                            .lines()
-                            .toList();
+                    assertNoWarning(orders.log());
+                    assertNoWarning(billing.log());
                 }
             }
         }
     }
 
-    /** Releases 3 to 7 have the classes and configuration of release 2. */
-    @ParameterizedTest
-    @ValueSource(strings = {"release-2", "release-8", "release-9"})
-    void theQuickstartDeliversToItsTypedConsumer(String release) throws Exception {
-        runTheQuickstart(release);
-    }
-
-    /** Returns the server's log. */
-    private List<String> runTheQuickstart(String release) throws Exception {
-        War war = recorded(release, "shop").withLibrariesOf(GettingStarted.WAR, jar -> true);
+    @Test
+    void theQuickstartDeliversToItsTypedConsumer() throws Exception {
+        War war = recorded("shop").withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve("shop"))
@@ -116,21 +65,13 @@ class ReleasedWarIT {
             shop.post("orders", "application/x-www-form-urlencoded", "total=19.99");
             await().atMost(ShopClient.TIMEOUT)
                     .untilAsserted(() -> assertThat(shop.get("orders/invoices")).containsOnlyOnce("19.99"));
-            return Files.readAllLines(server.log());
+            assertNoWarning(server.log());
         }
     }
 
-    /** Releases 6 and 7 have the classes and configuration of release 5. */
-    @ParameterizedTest
-    @ValueSource(strings = {"release-4", "release-5", "release-8", "release-9"})
-    void eachTenantGetsItsOwnInvoiceOnWildFly(String release) throws Exception {
-        billTwoTenants(release);
-    }
-
-    /** Returns the server's log. */
-    private List<String> billTwoTenants(String release) throws Exception {
-        List<String> lines = new ArrayList<>();
-        War war = recorded(release, "tenants").withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
+    @Test
+    void eachTenantGetsItsOwnInvoiceOnWildFly() throws Exception {
+        War war = recorded("tenants").withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
         Server.WILDFLY.run(war.path(), directory, (server, log) -> {
             URI orders = server.resolve("tenants/api/orders");
             Map<String, Integer> totals = Map.of("acme", 10, "globex", 20);
@@ -146,43 +87,32 @@ class ReleasedWarIT {
                             () -> assertThat(send(tenant, HttpRequest.newBuilder(orders.resolve("orders/invoices"))))
                                     .containsOnlyOnce("\"total\"")
                                     .contains("\"total\":" + total)));
-            lines.addAll(Files.readAllLines(log));
+            assertNoWarning(log);
         });
-        return lines;
     }
 
     private static String send(String tenant, HttpRequest.Builder request) throws IOException, InterruptedException {
         return ShopClient.send(request.header("Tenant", tenant));
     }
 
-    private War recorded(String release, String name) throws IOException {
-        String folder = UNCHANGED_SINCE.getOrDefault(release + "/" + name, release);
-        ReleasedExample example = ReleasedExample.of(folder, name + ".war");
-        War war = War.copy(example.files(), directory);
-        if (example.properties().isPresent()) {
-            war.withResource(
-                    "META-INF/microprofile-config.properties",
-                    example.properties().get());
-        }
-        return war;
+    private static void assertNoWarning(Path log) throws IOException {
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains("OUTBOX-") || line.contains("eeoutbox"))
+                .isNotEmpty()
+                .noneMatch(Pattern.compile("WARN|SEVERE|ERROR").asPredicate());
     }
 
-    private PayaraMicro start(String release, String name, Postgres postgres, KafkaBroker kafka) throws IOException {
-        War war = recorded(release, name);
-        switch (release) {
-            // Its poms know no starter, and so get nothing that only the starter adds.
-            case "release-1" ->
-                war.withLibrariesOf(
+    private War recorded(String name) throws IOException {
+        return War.copy(APPS.resolve(name + ".war"), directory);
+    }
+
+    private PayaraMicro start(String name, Postgres postgres, KafkaBroker kafka) throws IOException {
+        War war = recorded(name)
+                .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
+                .withLibrariesOf(
                         GettingStarted.WAR,
-                        jar -> !jar.matches("(outbox-starter|outbox-kafka|outbox-connector-support|opentelemetry).*"));
-            case "release-3" -> war.withLibrariesOf(GettingStarted.WAR, jar -> true);
-            default ->
-                war.withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
-                        .withLibrariesOf(
-                                GettingStarted.WAR,
-                                jar -> jar.matches(
-                                        "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
-        }
+                        jar -> jar.matches(
+                                "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
         return PayaraMicro.builder()
                 .quickStart()
                 .directory(directory.resolve(name))

@@ -7,10 +7,8 @@ import static org.eeoutbox.tests.releases.MixedCluster.Node.OLD;
 import static org.eeoutbox.tests.releases.MixedCluster.eventually;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
@@ -22,64 +20,86 @@ import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.tests.releases.MixedCluster.Node;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Migrates the tables under a running node of a release, replaces that node, and rolls back, with events and the status at each step. */
+/**
+ * Replaces a running node of the last release and rolls back, with events and the status at each step. Each node that stops
+ * leaves parked events to the other.
+ */
 abstract class UpgradeAndRollback {
-    private final String release;
-    private final Queue<String> nodeStates;
+    private static final List<String> ACCOUNTS = List.of("kafka", "local");
+    private static final int EVENTS_PER_STEP = 5;
 
     @AutoClose
     private MixedCluster cluster;
 
     private int sent;
 
-    /** Takes the release's commit, and the states of the listed nodes after each of the five steps. */
-    UpgradeAndRollback(String release, List<String> nodeStates) {
-        this.release = release;
-        this.nodeStates = new ArrayDeque<>(nodeStates);
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MYSQL"})
     void anUpgradeAndItsRollbackLoseNothingAndRaiseNoAlarm(
             DatabaseProduct product, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        cluster = new MixedCluster(directory, release);
+        cluster = new MixedCluster(directory);
         cluster.start(
                 product == DatabaseProduct.MYSQL
                         ? MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0")
                         : Postgres.builder().fsync(false).start());
         cluster.deploy(OLD, "create");
-        assertHealthy(OLD);
+        assertHealthy(OLD, "running");
 
         cluster.deploy(NEW, "create");
-        assertHealthy(OLD);
-        cluster.undeploy(OLD);
-        assertHealthy(NEW);
+        assertHealthy(OLD, "running running");
+        stopWithParkedEvents(OLD);
+        assertHealthy(NEW, "running stopped");
 
         cluster.deploy(OLD, "validate");
-        assertHealthy(NEW);
-        cluster.undeploy(NEW);
-        assertHealthy(OLD);
+        assertHealthy(NEW, "running running stopped");
+        stopWithParkedEvents(NEW);
+        assertHealthy(OLD, "running stopped stopped");
     }
 
-    private void assertHealthy(MixedCluster.Node receiving) throws Exception {
-        for (int i = 0; i < 5; i++) {
+    /** The first of the node's last events fails on both nodes until it has stopped, and the others wait behind it. */
+    private void stopWithParkedEvents(Node node) throws Exception {
+        for (String account : ACCOUNTS) {
+            for (Node failing : Node.values()) {
+                cluster.execute(
+                        "INSERT INTO failure VALUES ('%s', '%s', %d)".formatted(failing.id(), account, sent + 1));
+            }
+        }
+        send(node);
+        String copies = "SELECT id FROM outbox_event WHERE channel LIKE '%@billing'"
+                + " UNION SELECT id FROM outbox_waiting WHERE channel LIKE '%@billing'";
+        eventually().untilAsserted(() -> assertThat(cluster.column(copies)).hasSize(ACCOUNTS.size() * EVENTS_PER_STEP));
+        cluster.undeploy(node);
+        cluster.execute("DELETE FROM failure");
+        assertEveryEventHasTakenEffect();
+    }
+
+    private void send(Node receiving) throws Exception {
+        for (int i = 0; i < EVENTS_PER_STEP; i++) {
             cluster.send(receiving.id(), "kafka", ++sent);
             cluster.post(receiving, "charge/local/" + sent);
         }
+    }
+
+    private void assertEveryEventHasTakenEffect() {
         List<String> expected =
                 IntStream.rangeClosed(1, sent).mapToObj(Integer::toString).toList();
-        for (String account : List.of("kafka", "local")) {
+        for (String account : ACCOUNTS) {
             String effects =
                     "SELECT number FROM effect WHERE consumer = 'billing' AND account = '" + account + "' ORDER BY id";
             eventually().untilAsserted(() -> assertThat(cluster.column(effects)).isEqualTo(expected));
         }
-        String states = nodeStates.remove();
+    }
+
+    private void assertHealthy(Node receiving, String states) throws Exception {
+        send(receiving);
+        assertEveryEventHasTakenEffect();
         eventually()
                 .untilAsserted(() -> assertThat(overview().nodes().stream()
                                 .map(NodeSummary::state)
@@ -89,7 +109,7 @@ abstract class UpgradeAndRollback {
     }
 
     private DiagnosedOverview overview() {
-        DataSource source = cluster.database.dataSource();
+        DataSource source = cluster.dataSource();
         Schema schema = new Schema(source, Schema.Mode.VALIDATE, TableNames.DEFAULT);
         return DiagnosedOverview.read(new OperationsDatabase(source, schema).inspectAs("operator"), Map.of());
     }
