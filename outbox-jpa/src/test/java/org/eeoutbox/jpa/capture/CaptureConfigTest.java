@@ -7,6 +7,7 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
@@ -27,7 +28,11 @@ class CaptureConfigTest {
                         8,
                         1_000_000,
                         Schema.Mode.VALIDATE,
-                        new RetentionPeriods(Duration.ofDays(1), Duration.ofDays(365), Duration.ofDays(14)),
+                        new RetentionPeriods(
+                                Duration.ofDays(1),
+                                Duration.ofDays(365),
+                                Duration.ofDays(14),
+                                Optional.of(Duration.ofDays(90))),
                         TableNames.DEFAULT,
                         EntityCapture.Mode.ENTITY));
     }
@@ -52,7 +57,11 @@ class CaptureConfigTest {
                         16,
                         2000,
                         Schema.Mode.CREATE,
-                        new RetentionPeriods(Duration.ofHours(6), Duration.ofDays(90), Duration.ofDays(30)),
+                        new RetentionPeriods(
+                                Duration.ofHours(6),
+                                Duration.ofDays(90),
+                                Duration.ofDays(30),
+                                Optional.of(Duration.ofDays(90))),
                         new TableNames("Sales", "Order "),
                         EntityCapture.Mode.ENTITY));
     }
@@ -65,22 +74,9 @@ class CaptureConfigTest {
     @Test
     void counterExpiryIsOptionalAndOutlastsTransactions() {
         String key = "outbox.aggregate.retention";
-        assertThat(read(Map.of(key, "90d")).retention().counters()).contains(Duration.ofDays(90));
+        assertThat(read(Map.of(key, "40d")).retention().counters()).contains(Duration.ofDays(40));
         assertThat(read(Map.of(key, "off")).retention().counters()).isEmpty();
         assertThatThrownBy(() -> read(Map.of(key, "0"))).hasMessageContainingAll(key, "PT1H");
-    }
-
-    @Test
-    void onlySet5ExpiresCountersByDefaultAndStartsLate() {
-        String key = "outbox.aggregate.retention";
-        RetentionPeriods fifth = read(Map.of("outbox.defaults", "5")).retention();
-        assertThat(fifth.counters()).contains(Duration.ofDays(90));
-        assertThat(fifth.countersStartLate()).isTrue();
-        assertThat(read(Map.of("outbox.defaults", "5", key, "off")).retention().counters())
-                .isEmpty();
-        assertThat(read(Map.of("outbox.defaults", "4")).retention().counters()).isEmpty();
-        assertThat(read(Map.of("outbox.defaults", "4", key, "90d")).retention().countersStartLate())
-                .isFalse();
     }
 
     @Test

@@ -219,9 +219,7 @@ public class FormatLocaleTest {
 
     @Test
     void theAdviceForJacksonsFormatIncludesALocale() {
-        FiredClassCheck check = new FiredClassCheck(new SmallRyeConfigBuilder()
-                .withDefaultValue("outbox.defaults", "5")
-                .build());
+        FiredClassCheck check = new FiredClassCheck(new SmallRyeConfigBuilder().build());
 
         assertThatThrownBy(() -> check.check(ForJackson.class))
                 .hasMessageContainingAll("@JsonbNumberFormat", "locale = \"en\"");

@@ -21,7 +21,6 @@ import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.eeoutbox.AvailableAt;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.capture.metadata.DueTimes;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
@@ -243,15 +242,6 @@ abstract class ScheduleContract {
         }
         assertThat(publish(store)).hasSize(4).doesNotHaveDuplicates();
         assertThat(column("SELECT type FROM outbox_waiting")).isEmpty();
-    }
-
-    @Test
-    void itNeedsNoMigration() throws SQLException {
-        SchemaVersions.undoThird(owner(), TableNames.DEFAULT);
-        append(scheduled("1", PAST), scheduled("2", PAST));
-
-        assertThat(cancel("1")).isOne();
-        assertThat(publish(store)).containsExactly(TYPE + " 2");
     }
 
     @Test

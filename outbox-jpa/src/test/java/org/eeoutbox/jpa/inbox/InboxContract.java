@@ -239,7 +239,7 @@ abstract class InboxContract {
         assertThat(arrival("c", payment)).isEqualTo(Arrival.REPEAT);
         assertThat(arrival("c", shipment)).isEqualTo(Arrival.REPEAT);
         assertThat(arrival("c", ReceivedEvent.of(SHARED_ID)))
-                .as("on an older node")
+                .as("without a source")
                 .isEqualTo(Arrival.UNORDERED_DUPLICATE);
     }
 

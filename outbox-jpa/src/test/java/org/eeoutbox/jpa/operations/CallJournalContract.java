@@ -22,7 +22,7 @@ abstract class CallJournalContract extends ParkingContract {
     private CallJournal emptyJournal() throws SQLException {
         tables.execute("DELETE FROM outbox_call");
         tables.execute("DELETE FROM outbox_node");
-        return new JdbcNodeDirectory(schema.runner(ofRelay)).journal().orElseThrow();
+        return new JdbcNodeDirectory(schema.runner(ofRelay)).journal();
     }
 
     @Test

@@ -127,20 +127,6 @@ class ConsumerActionsTest {
         assertThat(paused()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, true", "6, false", "7, false"})
-    void aPauseWarnsOfOldNodesOnlyIfTheTablesAreOlderThanPauses(int earlierVersion, boolean warns) throws SQLException {
-        report("orders", "billing", true, true, 0);
-        tables.update(
-                "UPDATE outbox_schema SET applied_at = ? WHERE version = ?",
-                now.minus(Duration.ofDays(1)),
-                earlierVersion);
-
-        assertThat(pause("billing").explanation())
-                .endsWith(STOPS + (warns ? " Nodes of release 5 and earlier ignore the pause." : ""));
-        assertThat(resume("billing").explanation()).doesNotContain("release");
-    }
-
     @Test
     void aConsumersPauseIsNotThatOfItsChannel() throws SQLException {
         OutboxInspection inspection = new OperationsDatabase(

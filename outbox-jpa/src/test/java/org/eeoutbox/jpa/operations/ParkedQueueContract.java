@@ -21,14 +21,11 @@ import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.Parking.State;
-import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.ShardHash;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.copies.ParkedQueue;
 import org.eeoutbox.jpa.store.copies.ParkedQueues;
 import org.eeoutbox.operations.AggregateKey;
@@ -393,7 +390,7 @@ abstract class ParkedQueueContract extends ReportTableContract {
         assertThat(tables.everything()).noneMatch(row -> row.contains(ID));
     }
 
-    /** The first of two discards is an earlier release's. */
+    /** The first of two discards is from before schema version 5. */
     @Test
     void aDiscardWithoutARecordExcusesTheNextCopy() throws SQLException {
         operations.discard(parkSorted(SHOP, 2), WHY);
@@ -401,19 +398,5 @@ abstract class ParkedQueueContract extends ReportTableContract {
         operations.discard(parkSorted("/other", 1), WHY);
 
         assertThat(followsSkip(parkSorted(SHOP, 3))).isTrue();
-    }
-
-    @Test
-    void aDiscardOnOlderTablesExcusesTheNextCopy() throws SQLException {
-        SchemaVersions.undoFifth(owner(), TableNames.DEFAULT);
-        try {
-            assertThat(operations.discard(parkSorted(SHOP, 2), WHY).done()).isTrue();
-            UUID next = parkSorted(SHOP, 3);
-
-            assertThat(followsSkip(next)).isTrue();
-            assertThat(followsSkip(parkSorted(SHOP, 5))).isFalse();
-        } finally {
-            new Schema(owner(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
-        }
     }
 }

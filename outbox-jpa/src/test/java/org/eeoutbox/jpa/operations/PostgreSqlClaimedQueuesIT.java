@@ -129,7 +129,6 @@ class PostgreSqlClaimedQueuesIT {
         "expired counter, DRAINING, false",
         "catch-up, HELD, false",
         "quarantined catch-up, HELD, false",
-        "quarantined catch-up on schema 9, HELD, false",
         "skipped catch-up, EMPTY, false"
     })
     void theThreeQueriesAgree(String rows, Parking.State state, boolean emptyToFastQueries) throws SQLException {
@@ -159,9 +158,6 @@ class PostgreSqlClaimedQueuesIT {
                 tables.execute("DELETE FROM outbox_aggregate");
             }
             default -> {}
-        }
-        if (rows.endsWith("schema 9")) {
-            tables.execute("DELETE FROM outbox_schema WHERE version = 10");
         }
     }
 

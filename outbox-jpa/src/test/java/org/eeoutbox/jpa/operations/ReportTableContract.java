@@ -199,9 +199,9 @@ abstract class ReportTableContract extends CallJournalContract {
         assertNoAlarmBeside("a node with the other partitions", member("shop", "billing", new PartitionShare(3, 6)));
         assertNoAlarmBeside("a node in a rebalance", member("shop", "billing", null));
         assertNoAlarmBeside("a release with other topics", member("shop-2", "billing", new PartitionShare(4, 7)));
-        ReportWriter older = writer();
-        older.write(report("older", "kafka:orders", consumer("audit")));
-        assertNoAlarmBeside("a node of release 10", older);
+        ReportWriter undescribed = writer();
+        undescribed.write(report("undescribed", "kafka:orders", consumer("audit")));
+        assertNoAlarmBeside("a node without a description", undescribed);
     }
 
     @Test

@@ -7,12 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
-import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.AggregateKey;
-import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -106,32 +102,5 @@ abstract class StackTraceContract extends ErasureContract {
         assertThat(operations.stackTrace(quarantined))
                 .contains("Refused\n" + frame + "\nCaused by: order [erased] is closed\n  (order)=([erased])");
         assertThat(operations.stackTrace(waiting)).contains("Duplicate of [erased]\n" + frame);
-    }
-
-    @Test
-    void onVersion5AllElseWorksAndTracesBeginWithTheMigration() throws SQLException {
-        UUID id = tables.pending(Event.of("a", 1)).id();
-        SchemaVersions.undoSixth(owner(), TableNames.DEFAULT);
-        try {
-            fail("first", AT_ONCE);
-            fail("second", AT_ONCE);
-            operations.skip(A, id, WHY);
-            operations.republish(id, WHY);
-            fail("third", NEVER);
-
-            assertThat(operations.show(id).orElseThrow().event().state()).isEqualTo(EventState.QUARANTINED);
-            assertThat(operations.stackTrace(id)).isEmpty();
-            assertThat(operations.reprocess(id, "billing", WHY).explanation())
-                    .contains("needs schema version 6", "outboxctl schema migrate");
-            assertThat(operations(asEraser())
-                            .erase(new AggregateKey("orders", "order", "other"), true, WHY)
-                            .explanation())
-                    .startsWith("No table has data");
-        } finally {
-            new Schema(owner(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
-        }
-        operations.republish(id, WHY);
-        fail("migrated", NEVER);
-        assertThat(operations.stackTrace(id)).contains("migrated");
     }
 }

@@ -20,7 +20,6 @@ import org.eeoutbox.jpa.jdbc.LocalTransaction;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
 import org.eeoutbox.jpa.store.Schema;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.PublishedArchive;
 import org.junit.jupiter.api.AutoClose;
@@ -88,20 +87,6 @@ class PostgreSqlProductionIT extends ProductionContract {
         execute(SERVER.owner(), "GRANT outbox_relay TO dba");
         migrate(SERVER.owner(), failed -> true);
         assertThat(installed()).isEqualTo(latest());
-    }
-
-    @Test
-    void aNodeStartsWithoutAnOptionalVersionWhoseTablesStayInUse() throws SQLException {
-        SERVER.install(3);
-
-        try (Connection reader = holding("SELECT 1 FROM outbox_published")) {
-            assertThat(async(new Schema(SERVER.owner(), Schema.Mode.CREATE, TableNames.DEFAULT)::dialect))
-                    .succeedsWithin(DEADLINE);
-
-            assertThat(waiting()).isEmpty();
-            reader.rollback();
-        }
-        assertThat(installed()).isEqualTo(3);
     }
 
     /** A poll is no transaction, and waits for its tables before any setting in it could apply. */

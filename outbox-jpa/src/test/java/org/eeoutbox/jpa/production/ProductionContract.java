@@ -153,7 +153,7 @@ abstract class ProductionContract {
         }
     }
 
-    /** The open transaction stands for a frozen node of an earlier release, which has no idle timeout. */
+    /** The open transaction stands for a frozen session that has no idle timeout. */
     @Test
     void aNodeStartsAlthoughItsRulesStayLocked() throws SQLException {
         server().install();

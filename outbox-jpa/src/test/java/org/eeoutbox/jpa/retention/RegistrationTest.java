@@ -55,18 +55,20 @@ class RegistrationTest {
     }
 
     @Test
-    void olderDefaultsThatKeepCountersAreReportedOnlyIfThisApplicationHasSetAPeriod() {
-        assertThat(reportBesideOlderDefaults(/* byDefault= */ true)).isEmpty();
-        assertThat(reportBesideOlderDefaults(/* byDefault= */ false))
+    void anotherApplicationThatKeepsRowsLongerIsReportedUnlessTheyAreCounters() {
+        Duration day = Duration.ofDays(1);
+
+        assertThat(reportBeside(new RetentionPeriods(day, day, day))).isEmpty();
+        assertThat(reportBeside(new RetentionPeriods(day.multipliedBy(2), day, day)))
                 .singleElement()
                 .asString()
                 .contains("OUTBOX-123");
     }
 
-    private static List<String> reportBesideOlderDefaults(boolean byDefault) {
+    private static List<String> reportBeside(RetentionPeriods others) {
         Duration day = Duration.ofDays(1);
-        var older = new Application("blue", Set.of("orders"), new RetentionPeriods(day, day, day), List.of(), "", true);
-        var periods = new RetentionPeriods(day, day, day, Optional.of(day), byDefault);
+        var other = new Application("blue", Set.of("orders"), others, List.of(), "", true);
+        var periods = new RetentionPeriods(day, day, day, Optional.of(day));
         var own = new Application("green", Set.of("orders"), periods, List.of(), "", true);
         List<String> lines = new ArrayList<>();
         Logger logger = Logger.getLogger("org.eeoutbox.retention");
@@ -76,7 +78,7 @@ class RegistrationTest {
                             own,
                             Optional.empty(),
                             new Schema(new JdbcDataSource(), Schema.Mode.CREATE, TableNames.DEFAULT))
-                    .report(new RetentionRules(older.rules(Instant.EPOCH), Instant.EPOCH));
+                    .report(new RetentionRules(other.rules(Instant.EPOCH), Instant.EPOCH));
         } finally {
             logger.setFilter(null);
         }

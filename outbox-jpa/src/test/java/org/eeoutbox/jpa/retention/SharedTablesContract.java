@@ -249,6 +249,8 @@ abstract class SharedTablesContract extends RetentionContract {
                     channel,
                     Instant.now().minus(days(10)));
         }
+        // The expiry has started: it would otherwise wait for the application that keeps its counters.
+        execute("UPDATE outbox_schema SET applied_at = CURRENT_TIMESTAMP WHERE version = -2");
         new App("a", DEFAULT, "forever").start();
         new App("c", "longer").counters(days(20)).start();
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.PostgreSqlServer;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -72,7 +73,7 @@ class PostgreSqlSequenceIT extends SequenceContract {
 
     @Test
     void aLateStartEndsWithTheHundredThousandthCounter() throws SQLException {
-        startLate();
+        ageTables(Duration.ZERO);
         sql.update("INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence)"
                 + " SELECT 'orders', 'order', n, 1 FROM generate_series(1, 99999) n");
         // Marking all counters would only take time.

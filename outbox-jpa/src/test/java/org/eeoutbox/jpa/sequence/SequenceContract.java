@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.eeoutbox.jpa.sequence.Producer.INTENT;
 
@@ -19,17 +18,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxEvent;
-import org.eeoutbox.jpa.SchemaVersions;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
-import org.eeoutbox.jpa.schema.SchemaFeature;
 import org.eeoutbox.jpa.schema.SequenceFloor;
-import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
 import org.junit.jupiter.api.AutoClose;
@@ -63,6 +58,7 @@ abstract class SequenceContract {
         owner = emptyDatabase();
         connection = owner.getConnection();
         sql = Producer.migrate(owner).context().on(connection);
+        ageTables(PERIOD.plusDays(1));
         DataSource relay = as("outbox_relay");
         producer = new Producer(as("outbox_application"), relay);
         operations = producer.operations(as("outbox_operator"));
@@ -204,28 +200,7 @@ abstract class SequenceContract {
     }
 
     @Test
-    void aRunningNodeFollowsTheSchemaVersion() throws SQLException {
-        SchemaVersions.undoThird(owner, TableNames.DEFAULT);
-        consumer.accepts(1, producer.publish("a"));
-        assertThatThrownBy(() -> operations.restartSequences(INTENT))
-                .isInstanceOf(OutboxConfigurationException.class)
-                .hasMessageContaining("needs schema version 3. Run 'outboxctl schema migrate'");
-        assertThatThrownBy(this::sweep).hasMessageContaining("outbox.aggregate.retention needs schema version 3");
-        assertThatThrownBy(() -> producer.schema.requireVersion(SchemaFeature.SEQUENCE_FLOORS, "It"))
-                .hasMessageContaining("It needs schema version 3");
-
-        // With outbox.schema=create, a node starts even if it may not change the tables.
-        Producer.migrate(as("outbox_application"));
-        Producer.migrate(owner);
-        consumer.accepts(1, producer.publish("a"));
-        sql.update("DELETE FROM outbox_aggregate");
-        operations.restartSequences(INTENT);
-        consumer.accepts(1, producer.publish("a"));
-    }
-
-    @Test
     void aLateStartKeepsSequencesSmallWhileTheTablesAreNew() throws SQLException {
-        startLate();
         consumer.accepts(2, producer.publish("a", "a"));
         ageTables(PERIOD.minusDays(1));
         expire();
@@ -249,7 +224,6 @@ abstract class SequenceContract {
         logger.setFilter(
                 line -> !log.add(line.getLevel() + " " + line.getMessage().substring(0, 10)));
         try {
-            startLate();
             producer.publish("a");
             for (int daysLeft : List.of(15, 13, 12, -1, -2)) {
                 ageTables(PERIOD.minusDays(daysLeft));
@@ -268,7 +242,7 @@ abstract class SequenceContract {
 
     @Test
     void aLateStartDoesNotWaitIfSequencesAreLargeAlready() throws SQLException {
-        startLate();
+        ageTables(Duration.ZERO);
         operations.restartSequences(INTENT);
         producer.publish("a");
         expire();
@@ -277,37 +251,29 @@ abstract class SequenceContract {
 
     @Test
     void aLateStartWaitsForAnApplicationThatKeepsItsCounters() throws SQLException {
-        startLate();
-        ageTables(PERIOD.plusDays(1));
         RetentionPeriods forever = new RetentionPeriods(PERIOD, PERIOD, PERIOD);
-        Application older = new Application("older", Set.of("orders"), forever, List.of(), "", true);
-        new Registration(older, Optional.of(as("outbox_application")), producer.schema).renew();
+        Application keeping = new Application("keeping", Set.of("orders"), forever, List.of(), "", true);
+        new Registration(keeping, Optional.of(as("outbox_application")), producer.schema).renew();
         producer.publish("a");
         expire();
         assertThat(producer.publish("b").get(0).sequence()).hasValue(1);
     }
 
     @Test
-    void aLateStartWaitsForTheSchemaVersion() throws SQLException {
-        startLate();
-        ageTables(PERIOD.plusDays(1));
-        SchemaVersions.undoThird(owner, TableNames.DEFAULT);
+    void noCounterExpiresWhileTheFloorsRowsAreMissing() throws SQLException {
+        sql.update("DELETE FROM outbox_schema WHERE version < 0");
         producer.publish("a");
-        sweep();
+        expire();
+        assertThat(ids("outbox_aggregate")).containsExactly("a");
 
         Producer.migrate(owner);
         expire();
+
         assertThat(ids("outbox_aggregate")).isEmpty();
     }
 
-    void startLate() {
-        RetentionPeriods periods =
-                new RetentionPeriods(PERIOD, PERIOD, PERIOD, Optional.of(PERIOD), /* countersStartLate= */ true);
-        retention = new Retention(as("outbox_relay"), producer.schema, periods, List.of(), clock::get);
-    }
-
     /** Leaves the time of version 1 alone, by which a running node recognizes its tables. */
-    private void ageTables(Duration age) throws SQLException {
+    void ageTables(Duration age) throws SQLException {
         sql.update(
                 "UPDATE outbox_schema SET applied_at = ? WHERE version = 2",
                 sql.now().minus(age));

@@ -807,7 +807,8 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         try {
             assertThatThrownBy(() -> schema().dialect())
                     .isInstanceOf(OutboxConfigurationException.class)
-                    .hasMessageContaining("have schema version 1; this release needs 2. Run META-INF")
+                    .hasMessageContaining(
+                            "have schema version 1, and this release needs 10: run 'outboxctl schema migrate'")
                     .hasMessageContaining("v2.sql");
         } finally {
             new Schema(dataSource(), Schema.Mode.CREATE, names()).dialect();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Today's store and operations carry on with the parked copies, scheduled events and retention rules since the third release.
- * An aggregate's id names the state that it was in. ReleasedParkingTest in outbox-testing delivers the copies to consumers.
+ * An aggregate's id names the state that it was in. ReleasedParkingTest delivers the copies to consumers.
  */
 abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
 
@@ -39,23 +39,22 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
         super(product);
     }
 
-    /** On each release's schema version, and migrated to the latest. */
     @java.lang.annotation.Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @MethodSource("upgradesWithParking")
-    @interface OnBothSchemas {}
+    @MethodSource("releasesWithParking")
+    @interface WithParking {}
 
-    static Stream<Upgrade> upgradesWithParking() {
-        return Upgrade.since(Release.THIRD);
+    static Stream<Release> releasesWithParking() {
+        return Release.since(Release.THIRD);
     }
 
-    private void restoreApplication(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofApplication(upgrade.release(), product), upgrade);
+    private void restoreApplication(Release release) throws Exception {
+        restore(release, "application");
     }
 
-    @OnBothSchemas
-    void operatorsFindParkedCopiesByTheirOriginalIds(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    @WithParking
+    void operatorsFindParkedCopiesByTheirOriginalIds(Release release) throws Exception {
+        restoreApplication(release);
 
         assertThat(Stream.of("pending 2", "retry 2", "quarantined 2", "quarantined 5", "skipped 2", "discarded 2")
                         .flatMap(name -> operations.parked(idOf(name)).stream()))
@@ -69,10 +68,10 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
         assertThat(operations.parked("42")).map(ParkedEvent::channel).containsExactly("partner");
     }
 
-    @OnBothSchemas
+    @WithParking
     @Tag("guard")
-    void parkedCopiesAreClaimedInOrderWithTheReleasesSkipsAndRepairs(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    void parkedCopiesAreClaimedInOrderWithTheReleasesSkipsAndRepairs(Release release) throws Exception {
+        restoreApplication(release);
 
         // The numbers in brackets are the copy's own sequence and its predecessor, which leaves out the skipped ones.
         assertThat(payments())
@@ -105,9 +104,9 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
                         "skipped-last 2 [1 after 0]");
     }
 
-    @OnBothSchemas
-    void operatorsDiscardAndEraseParkedCopies(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    @WithParking
+    void operatorsDiscardAndEraseParkedCopies(Release release) throws Exception {
+        restoreApplication(release);
 
         UUID poison = operations.parked(idOf("quarantined 2")).get(0).event().id();
         assertThat(operations.discard(poison, INTENT).done()).isTrue();
@@ -123,9 +122,9 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
                 .doesNotContain("encrypted");
     }
 
-    @OnBothSchemas
-    void parkedForeignAndEncryptedRecordsAreWhole(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    @WithParking
+    void parkedForeignAndEncryptedRecordsAreWhole(Release release) throws Exception {
+        restoreApplication(release);
         republishQuarantine();
 
         List<OutboxMessage> foreign = messages("partner@Importer");
@@ -152,9 +151,9 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
                         "{\"id\":\"encrypted\",\"secret\":\"" + TEXT + " 2\"}");
     }
 
-    @OnBothSchemas
-    void scheduledEventsArePublishedWhenDueAndStayCancellableUntilThen(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    @WithParking
+    void scheduledEventsArePublishedWhenDueAndStayCancellableUntilThen(Release release) throws Exception {
+        restoreApplication(release);
         assertThat(scheduled()).containsExactlyInAnyOrder("due", "later", "cancellable");
 
         assertThat(messages("deadlines")).map(OutboxMessage::aggregateId).containsExactly("due");
@@ -163,9 +162,9 @@ abstract class ApplicationUpgradeContract extends TenantUpgradeContract {
         assertThat(scheduled()).containsExactly("later");
     }
 
-    @OnBothSchemas
-    void theRetentionRulesOfOtherApplicationsKeepTheirRows(Upgrade upgrade) throws Exception {
-        restoreApplication(upgrade);
+    @WithParking
+    void theRetentionRulesOfOtherApplicationsKeepTheirRows(Release release) throws Exception {
+        restoreApplication(release);
         List<String> tables = List.of("published", "audit", "inbox", "inbox_sequence");
         List<Long> before = tables.stream().map(this::count).toList();
 

@@ -12,7 +12,7 @@ import org.eeoutbox.operations.ConsumerGap;
 import org.junit.jupiter.api.Test;
 
 /** Today's store reads the requests to catch up and the gaps that release 9 stored. ReleasedCatchUpTest delivers the requests. */
-abstract class CatchUpUpgradeContract extends UpgradedTables {
+abstract class CatchUpUpgradeContract extends UntriedUpgradeContract {
 
     CatchUpUpgradeContract(String product) {
         super(product);
@@ -62,6 +62,6 @@ abstract class CatchUpUpgradeContract extends UpgradedTables {
     }
 
     private void restoreTheCatchUp() throws IOException, SQLException {
-        restore(ReleasedData.ofCatchUp(Release.NINTH, product), new Upgrade(Release.NINTH, true));
+        restore(Release.NINTH, "catch-up");
     }
 }

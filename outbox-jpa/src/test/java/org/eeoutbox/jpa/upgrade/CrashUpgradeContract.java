@@ -67,6 +67,6 @@ abstract class CrashUpgradeContract extends SourceUpgradeContract {
     }
 
     private void restoreTheCrash() throws IOException, SQLException {
-        restore(ReleasedData.ofCrash(Release.EIGHTH, product), new Upgrade(Release.EIGHTH, true));
+        restore(Release.EIGHTH, "crash");
     }
 }

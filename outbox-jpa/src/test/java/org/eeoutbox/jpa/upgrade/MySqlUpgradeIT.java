@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.upgrade;
 
+import java.io.IOException;
+import java.net.URISyntaxException;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.MySqlServer;
@@ -15,8 +17,15 @@ class MySqlUpgradeIT extends UpgradeContract {
     }
 
     /** The first release did not support MySQL. */
-    static Stream<Upgrade> upgrades() {
-        return UpgradeContract.upgrades().filter(upgrade -> upgrade.release() != Release.FIRST);
+    static Stream<Release> releases() {
+        return UpgradeContract.releases().filter(release -> release != Release.FIRST);
+    }
+
+    /** So schema versions 1 and 2 get the second release's rows. */
+    static Stream<Dump> dumps() throws IOException, URISyntaxException {
+        return MigrationContract.dumps()
+                .map(dump ->
+                        dump.release() == Release.FIRST ? new Dump(Release.SECOND, "", dump.schemaVersion()) : dump);
     }
 
     @Override

@@ -29,15 +29,15 @@ abstract class OutageUpgradeContract extends CrashUpgradeContract {
         super(product);
     }
 
-    static Stream<Upgrade> upgradesWithOutages() {
-        return Upgrade.since(Release.SEVENTH);
+    static Stream<Release> releasesWithOutages() {
+        return Release.since(Release.SEVENTH);
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithOutages")
+    @MethodSource("releasesWithOutages")
     @Tag("guard")
-    void parkedCopiesAreClaimedInOrderAfterAnOutage(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofOutages(upgrade.release(), product), upgrade);
+    void parkedCopiesAreClaimedInOrderAfterAnOutage(Release release) throws Exception {
+        restore(release, "outages");
 
         assertThat(find(EventState.WAITING).stream().flatMap(event -> event.failure().stream()))
                 .anyMatch(failure -> failure.kind().equals("circuit-open"));

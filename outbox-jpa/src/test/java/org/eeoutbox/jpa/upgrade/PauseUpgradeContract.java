@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
-import org.eeoutbox.operations.OutboxInspection;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,14 +27,14 @@ abstract class PauseUpgradeContract extends OutageUpgradeContract {
         super(product);
     }
 
-    static Stream<Upgrade> upgradesWithPauses() {
-        return Upgrade.since(Release.SIXTH);
+    static Stream<Release> releasesWithPauses() {
+        return Release.since(Release.SIXTH);
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithPauses")
-    void aStoredPauseLastsUntilItsConsumerIsResumed(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofPauses(upgrade.release(), product), upgrade);
+    @MethodSource("releasesWithPauses")
+    void aStoredPauseLastsUntilItsConsumerIsResumed(Release release) throws Exception {
+        restore(release, "pauses");
 
         assertThat(inspection().pausedConsumers())
                 .allSatisfy(pause -> assertThat(pause.since()).isBefore(Instant.now()))
@@ -62,9 +60,9 @@ abstract class PauseUpgradeContract extends OutageUpgradeContract {
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithPauses")
-    void aFilterSelectsTheEventsOnWhichItsConsumerHasFailed(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofPauses(upgrade.release(), product), upgrade);
+    @MethodSource("releasesWithPauses")
+    void aFilterSelectsTheEventsOnWhichItsConsumerHasFailed(Release release) throws Exception {
+        restore(release, "pauses");
 
         for (String consumer : List.of("billing", "shipping")) {
             assertThat(orders(EventCriteria.in(EventState.WAITING).consumer(consumer)))
@@ -92,9 +90,5 @@ abstract class PauseUpgradeContract extends OutageUpgradeContract {
         return operations.find(criteria.channel("orders"), 10, Optional.empty()).events().stream()
                 .map(event -> event.aggregate().id())
                 .toList();
-    }
-
-    private OutboxInspection inspection() {
-        return new OperationsDatabase(as("outbox_operator"), schema).inspectAs("operator");
     }
 }

@@ -1,6 +1,9 @@
 package org.eeoutbox.jpa.upgrade;
 
-/** The releases whose data is recorded; see compatibility/data. */
+import java.util.EnumSet;
+import java.util.stream.Stream;
+
+/** The releases whose data is recorded; see compatibility/README.md. */
 enum Release {
     FIRST("b4be424", 2),
     SECOND("b8c7fb19", 3),
@@ -14,7 +17,8 @@ enum Release {
     NINTH("6c926498", 8),
     TENTH("6c7e4910", 9),
     ELEVENTH("528b2640", 10),
-    TWELFTH("5704a4af", 10);
+    TWELFTH("5704a4af", 10),
+    THIRTEENTH("cf358d619", 10);
 
     final String commit;
     final int schemaVersion;
@@ -22,5 +26,10 @@ enum Release {
     Release(String commit, int schemaVersion) {
         this.commit = commit;
         this.schemaVersion = schemaVersion;
+    }
+
+    /** From a release to the seventh, the last whose data is recorded in full. */
+    static Stream<Release> since(Release first) {
+        return EnumSet.range(first, SEVENTH).stream();
     }
 }

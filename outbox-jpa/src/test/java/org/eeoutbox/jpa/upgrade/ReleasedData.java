@@ -28,11 +28,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 
 /**
- * What a release stored in one database; see compatibility/data. All dates are moved so that it was written three
+ * What a release stored in one database; see compatibility/README.md. All dates are moved so that it was written three
  * calendar days ago, whenever the tests run.
  */
 final class ReleasedData {
@@ -43,90 +44,25 @@ final class ReleasedData {
     /** A sequence floor is stored as a time, and must keep matching the sequences. */
     private static final String FLOOR = "INSERT INTO outbox_schema VALUES (-";
 
+    private static final Pattern INSERT = Pattern.compile("(?m)^INSERT INTO (\\w+) VALUES");
     private static final Pattern RESTART = Pattern.compile("Every aggregate continues at sequence (\\d+)");
 
     private final OptionalLong restartedAt;
     private final String script;
     private final Map<UUID, JsonObject> captured = new HashMap<>();
 
-    /** What the store and the operations wrote, with the events that they were given. */
-    static ReleasedData ofStore(Release release, String database) throws IOException {
-        String path = "/released/" + release.commit + "/" + database;
-        return new ReleasedData(release, database, resource(path + ".sql"), resource(path + ".jsonl"));
-    }
-
-    /** What an application with consumers wrote. */
-    static ReleasedData ofApplication(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-application.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What an application with tenants wrote, whose consumers asked for waits. */
-    static ReleasedData ofTenants(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-tenants.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What an application wrote whose consumers were asked to reprocess events. */
-    static ReleasedData ofRequests(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-requests.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What an application wrote whose consumers failed or were paused. */
-    static ReleasedData ofPauses(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-pauses.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What an application wrote while one consumer was diverted and another's circuit breaker was open. */
-    static ReleasedData ofOutages(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-outages.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What a node left that crashed while a newer node had a further consumer. */
-    static ReleasedData ofCrash(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-crash.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What an application stored whose new consumer is catching up. */
-    static ReleasedData ofCatchUp(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-catch-up.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What two nodes reported while a new consumer was catching up in order. */
-    static ReleasedData ofReports(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-reports.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What a node parked for the consumers and the method that only another node has. */
-    static ReleasedData ofRollingRelease(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-rolling.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    /** What two applications with different sources stored on one channel, after one of them had stopped. */
-    static ReleasedData ofSources(Release release, String database) throws IOException {
-        String dump = resource("/released/" + release.commit + "/" + database + "-sources.sql");
-        return new ReleasedData(release, database, dump, "");
-    }
-
-    static boolean hasNewerSchema(Release release) {
-        return ReleasedData.class.getResource("/META-INF/outbox/ddl/h2/v" + (release.schemaVersion + 1) + ".sql")
-                != null;
-    }
-
-    private ReleasedData(Release release, String database, String dump, String events) throws IOException {
+    ReleasedData(Dump source, String database) throws IOException {
+        String dump = resource(source.path(database) + ".sql");
+        if (source.schemaVersion() < source.release().schemaVersion) {
+            dump = reduce(dump, source.release().schemaVersion, source.schemaVersion());
+        }
+        String events = source.subject().isEmpty() ? resource(source.path(database) + ".jsonl") : "";
         LocalDate recorded = LocalDate.parse(
                 DATE.matcher(dump).results().findFirst().orElseThrow().group());
         long days =
                 ChronoUnit.DAYS.between(recorded, LocalDate.now(ZoneOffset.UTC).minusDays(3));
         StringBuilder statements = new StringBuilder();
-        for (int version = 1; version <= release.schemaVersion; version++) {
+        for (int version = 1; version <= source.schemaVersion(); version++) {
             statements.append(ddl(database + "/v" + version + ".sql"));
         }
         dump.lines()
@@ -144,6 +80,24 @@ final class ReleasedData {
                 captured.put(UUID.fromString(event.getString("id")), event);
             }
         }
+    }
+
+    /** Leaves out the rows and columns that schema versions 2 and 3 have added, for tables of an earlier version. */
+    private static String reduce(String dump, int recordedVersion, int version) {
+        assertThat(recordedVersion).isLessThanOrEqualTo(3);
+        String reduced = dump;
+        if (recordedVersion == 3) {
+            reduced = reduced.replaceAll("(?m)^INSERT INTO outbox_schema VALUES \\((-[12]|3),.*\n", "")
+                    .replaceAll("(?m)^(INSERT INTO outbox_aggregate .*), [^,\n]+, [^,\n]+\\);$", "$1);");
+        }
+        return version == 1
+                ? reduced.replaceAll("(?m)^INSERT INTO outbox_(schema VALUES \\(2,|inbox_sequence ).*\n", "")
+                : reduced;
+    }
+
+    /** The tables that have rows. */
+    Set<String> tables() {
+        return INSERT.matcher(script).results().map(match -> match.group(1)).collect(Collectors.toSet());
     }
 
     /** Fills an empty database, without any of the product's code. */

@@ -15,8 +15,6 @@ import org.eeoutbox.internal.operations.NodeSummary.Consumes;
 import org.eeoutbox.internal.operations.NodeSummary.Publishes;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Today's store reads the nodes' reports and the ordered requests to catch up that release 10 stored. */
 abstract class ReportUpgradeContract extends CatchUpUpgradeContract {
@@ -27,7 +25,7 @@ abstract class ReportUpgradeContract extends CatchUpUpgradeContract {
 
     @Test
     void aRequestToCatchUpStaysBehindItsQuarantinedPredecessor() throws Exception {
-        restoreTheReports(true);
+        restoreTheReports();
 
         assertThat(publishRequests())
                 .hasSize(4)
@@ -43,10 +41,9 @@ abstract class ReportUpgradeContract extends CatchUpUpgradeContract {
                 .containsOnly(0L);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theNodesAreListedAsTheyReported(boolean migrated) throws Exception {
-        restoreTheReports(migrated);
+    @Test
+    void theNodesAreListedAsTheyReported() throws Exception {
+        restoreTheReports();
         // The restored data is three days old.
         schema.runner(database).commit(sql -> sql.update("UPDATE outbox_report SET seen_at = ?", sql.now()));
 
@@ -72,7 +69,7 @@ abstract class ReportUpgradeContract extends CatchUpUpgradeContract {
                 .toList();
     }
 
-    private void restoreTheReports(boolean migrated) throws IOException, SQLException {
-        restore(ReleasedData.ofReports(Release.TENTH, product), new Upgrade(Release.TENTH, migrated));
+    private void restoreTheReports() throws IOException, SQLException {
+        restore(Release.TENTH, "reports");
     }
 }

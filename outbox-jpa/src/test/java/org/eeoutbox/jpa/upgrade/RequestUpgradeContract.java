@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Today's store and operations carry on with the requests to reprocess and the stack traces that releases since the fifth have
- * stored. An aggregate's id names the state of its request. ReleasedRequestsTest in outbox-testing delivers them to consumers.
+ * stored. An aggregate's id names the state of its request. ReleasedRequestsTest delivers them to consumers.
  */
 @NullMarked
 abstract class RequestUpgradeContract extends PauseUpgradeContract {
@@ -29,14 +29,14 @@ abstract class RequestUpgradeContract extends PauseUpgradeContract {
         super(product);
     }
 
-    static Stream<Upgrade> upgradesWithRequests() {
-        return Upgrade.since(Release.FIFTH);
+    static Stream<Release> releasesWithRequests() {
+        return Release.since(Release.FIFTH);
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithRequests")
-    void requestsKeepTheirStackTracesAndAreClaimed(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofRequests(upgrade.release(), product), upgrade);
+    @MethodSource("releasesWithRequests")
+    void requestsKeepTheirStackTracesAndAreClaimed(Release release) throws Exception {
+        restore(release, "requests");
 
         assertThat(operations.stackTrace(idOf(EventState.WAITING, BILLING, "retry")))
                 .get()
@@ -55,9 +55,9 @@ abstract class RequestUpgradeContract extends PauseUpgradeContract {
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithRequests")
-    void theReleasesConsumersTakeANewRequestOnceTheEarlierOneIsDone(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofRequests(upgrade.release(), product), upgrade);
+    @MethodSource("releasesWithRequests")
+    void theReleasesConsumersTakeANewRequestOnceTheEarlierOneIsDone(Release release) throws Exception {
+        restore(release, "requests");
         try (Statement statement = connection.createStatement()) {
             // As if the release's relay still ran.
             statement.execute("UPDATE outbox_consumer SET seen_at = '2037-01-01 00:00:00'");

@@ -77,6 +77,6 @@ abstract class RollingUpgradeContract extends ReportUpgradeContract {
     }
 
     private void restoreTheRollingRelease() throws IOException, SQLException {
-        restore(ReleasedData.ofRollingRelease(Release.ELEVENTH, product), new Upgrade(Release.ELEVENTH, true));
+        restore(Release.ELEVENTH, "rolling");
     }
 }

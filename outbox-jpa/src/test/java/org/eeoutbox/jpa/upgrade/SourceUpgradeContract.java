@@ -79,6 +79,6 @@ abstract class SourceUpgradeContract extends RollingUpgradeContract {
     }
 
     private void restoreTheSources() throws IOException, SQLException {
-        restore(ReleasedData.ofSources(Release.TWELFTH, product), new Upgrade(Release.TWELFTH, true));
+        restore(Release.TWELFTH, "sources");
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Today's store and operations carry on with the tenants and requested waits that releases since the fourth have stored. Every
- * aggregate has the id 42. ReleasedTenantsTest in outbox-testing delivers the events to consumers.
+ * aggregate has the id 42. ReleasedTenantsTest delivers the events to consumers.
  */
 abstract class TenantUpgradeContract extends RequestUpgradeContract {
 
@@ -36,20 +36,20 @@ abstract class TenantUpgradeContract extends RequestUpgradeContract {
 
     @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @MethodSource("upgradesWithTenants")
+    @MethodSource("releasesWithTenants")
     @interface WithTenants {}
 
-    static Stream<Upgrade> upgradesWithTenants() {
-        return Upgrade.since(Release.FOURTH);
+    static Stream<Release> releasesWithTenants() {
+        return Release.since(Release.FOURTH);
     }
 
-    private void restoreTenants(Upgrade upgrade) throws Exception {
-        restore(ReleasedData.ofTenants(upgrade.release(), product), upgrade);
+    private void restoreTenants(Release release) throws Exception {
+        restore(release, "tenants");
     }
 
     @WithTenants
-    void operatorsFindAndEraseEachTenantsEvents(Upgrade upgrade) throws Exception {
-        restoreTenants(upgrade);
+    void operatorsFindAndEraseEachTenantsEvents(Release release) throws Exception {
+        restoreTenants(release);
         assertThat(eventsOf(ACME)).map(event -> event.aggregate().id()).containsOnly("acme/42");
         assertThat(eventsOf(ODD)).map(event -> event.aggregate().id()).containsOnly("a%2Fb%25 é漢/42");
         assertThat(statesOf(ACME))
@@ -83,8 +83,8 @@ abstract class TenantUpgradeContract extends RequestUpgradeContract {
     }
 
     @WithTenants
-    void requestedWaitsKeepTheirTimeAndCauseAndHaveUsedNoAttempt(Upgrade upgrade) throws Exception {
-        restoreTenants(upgrade);
+    void requestedWaitsKeepTheirTimeAndCauseAndHaveUsedNoAttempt(Release release) throws Exception {
+        restoreTenants(release);
 
         assertThat(find(EventState.WAITING))
                 .filteredOn(event -> event.waiting().orElseThrow().reason().equals("retry-after"))
@@ -100,7 +100,7 @@ abstract class TenantUpgradeContract extends RequestUpgradeContract {
         assertThat(publish(Set.of("payments@billing")))
                 .map(copy -> tenantOf(copy) + ": " + copy.message().headers().getOrDefault("outbox.failure", "none"))
                 // Since the fifth release, a stack trace follows.
-                .map(failure -> upgrade.release() == Release.FOURTH
+                .map(failure -> release == Release.FOURTH
                         ? failure
                         : failure.lines().findFirst().orElseThrow())
                 .containsExactlyInAnyOrder(
@@ -108,8 +108,8 @@ abstract class TenantUpgradeContract extends RequestUpgradeContract {
     }
 
     @WithTenants
-    void eachTenantsAggregateContinuesInItsOwnOrder(Upgrade upgrade) throws Exception {
-        restoreTenants(upgrade);
+    void eachTenantsAggregateContinuesInItsOwnOrder(Release release) throws Exception {
+        restoreTenants(release);
         for (String tenant : List.of(ACME, ODD)) {
             OutboxMessage message = OutboxMessage.about("order", "42")
                     .type("shipped")

@@ -19,9 +19,9 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.inbox.DirectInbox;
+import org.eeoutbox.jpa.inbox.SeparateInbox;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
-import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
@@ -47,26 +47,25 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
 
     @java.lang.annotation.Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
-    @MethodSource("upgrades")
-    @interface OnEachUpgrade {}
+    @MethodSource("releases")
+    @interface OnEachRelease {}
 
-    static Stream<Upgrade> upgrades() {
-        return Upgrade.since(Release.FIRST);
+    static Stream<Release> releases() {
+        return Release.since(Release.FIRST);
     }
 
-    static Stream<Upgrade> upgradesWithFloors() {
-        return Upgrade.since(Release.SECOND);
+    static Stream<Release> releasesWithFloors() {
+        return Release.since(Release.SECOND);
     }
 
-    private void restore(Upgrade upgrade) throws Exception {
-        released = ReleasedData.ofStore(upgrade.release(), product);
-        restore(released, upgrade);
+    private void restore(Release release) throws Exception {
+        released = restore(release, "");
         store.open(CHANNELS);
     }
 
-    @OnEachUpgrade
-    void operatorsFindEveryEventInItsState(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    @OnEachRelease
+    void operatorsFindEveryEventInItsState(Release release) throws Exception {
+        restore(release);
         assertThat(counts(EXPIRING)).doesNotContainValue(0L);
         assertThat(counts(LASTING)).doesNotContainValue(0L);
         assertThat(Arrays.stream(EventState.values())
@@ -89,10 +88,10 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
                 .containsOnly(new EventInfo.Failure(1, "Rejected", TEXT));
     }
 
-    @OnEachUpgrade
+    @OnEachRelease
     @Tag("guard")
-    void pendingAndDueEventsArePublishedUnchangedAndInOrder(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    void pendingAndDueEventsArePublishedUnchangedAndInOrder(Release release) throws Exception {
+        restore(release);
         assertBacklogIsPublished();
         assertThat(find(EventState.WAITING))
                 .map(event -> event.aggregate().id())
@@ -110,10 +109,10 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
     }
 
     @ParameterizedTest
-    @MethodSource("upgradesWithFloors")
+    @MethodSource("releasesWithFloors")
     @Tag("guard")
-    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    void idleCountersExpireAndAggregatesContinueAboveTheRaisedFloors(Release release) throws Exception {
+        restore(release);
         publish(FLOORS);
         Duration week = Duration.ofDays(7);
         RetentionPeriods periods = new RetentionPeriods(week, week, week, Optional.of(Duration.ofDays(1)));
@@ -138,12 +137,10 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
                         "started " + first + " after 0");
     }
 
-    @OnEachUpgrade
+    @OnEachRelease
     @Tag("guard")
-    void aNodeThatMigratesTheSchemaKeepsTheData(Upgrade upgrade) throws Exception {
-        restore(upgrade);
-        open(Schema.Mode.CREATE);
-        store.open(CHANNELS);
+    void sequencesCanBeRestartedAfterTheMigration(Release release) throws Exception {
+        restore(release);
         assertBacklogIsPublished();
         assertThat(operations.restartSequences(INTENT).done()).isTrue();
         DirectCapture.append(
@@ -157,9 +154,9 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
         assertThat(byAggregate(publish())).singleElement().asString().matches("history \\d{16} after 0");
     }
 
-    @OnEachUpgrade
-    void encryptedPayloadsAreReadableAfterAKeyRotation(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    @OnEachRelease
+    void encryptedPayloadsAreReadableAfterAKeyRotation(Release release) throws Exception {
+        restore(release);
         AesGcmProtector protector = rotatedKeys();
         republishQuarantine();
         replay("history");
@@ -173,10 +170,10 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
                                 .isEqualTo("{\"id\":\"" + message.aggregateId() + "\",\"secret\":\"" + TEXT + "\"}"));
     }
 
-    @OnEachUpgrade
+    @OnEachRelease
     @Tag("guard")
-    void newEventsFollowTheStoredOnesInTheirSequenceAndShard(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    void newEventsFollowTheStoredOnesInTheirSequenceAndShard(Release release) throws Exception {
+        restore(release);
         for (String id : List.of("pending", "retry", "history", "held", TEXT)) {
             DirectCapture.append(
                     application,
@@ -201,27 +198,27 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
                 .allSatisfy((id, shards) -> assertThat(shards).as(id).hasSize(1));
     }
 
-    @OnEachUpgrade
-    void quarantinedEventsAreRepublishedAndUnblockTheirSuccessors(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    @OnEachRelease
+    void quarantinedEventsAreRepublishedAndUnblockTheirSuccessors(Release release) throws Exception {
+        restore(release);
         publish();
         republishQuarantine();
         assertReleased(publish(), "held 1 after 0", "held 2 after 1", "held 3 after 2", "skipped 2 after 1");
         assertThat(counts(List.of("quarantine", "blocked")).values()).containsOnly(0L);
     }
 
-    @OnEachUpgrade
-    void historyIsReplayed(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    @OnEachRelease
+    void historyIsReplayed(Release release) throws Exception {
+        restore(release);
         publish();
         replay("history");
         assertReleased(publish(), "history 1 after 0", "history 2 after 1", "history 3 after 2");
     }
 
-    @OnEachUpgrade
+    @OnEachRelease
     @Tag("guard")
-    void storedInboxKeysStillDeduplicate(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    void storedInboxKeysStillDeduplicate(Release release) throws Exception {
+        restore(release);
         assertThat(receive(own("/shop", 7))).isEqualTo("REPEAT");
         assertThat(List.of(
                         own("/renamed", 7),
@@ -236,20 +233,36 @@ abstract class UpgradeContract extends ApplicationUpgradeContract {
         // The first release stored a UUID without its source.
         Map<String, String> elsewhere = Map.of("source", "/refunds", "id", "3f2b8c1e-5d4a-4b6f-9a7c-0e1d2c3b4a59");
         assertThat(receive(ReceivedEvent.ofCloudEvent(elsewhere::get).orElseThrow()))
-                .isEqualTo(upgrade.release() == Release.FIRST ? "UNORDERED_DUPLICATE" : "IN_ORDER");
+                .isEqualTo(release == Release.FIRST ? "UNORDERED_DUPLICATE" : "IN_ORDER");
     }
 
-    @OnEachUpgrade
-    void theInboxContinuesFromItsStoredSequence(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    /** Up to release 6, such beans shared their keys and their sequence. */
+    @OnEachRelease
+    @Tag("guard")
+    void beansWithOneNameAndSeparateKeysEachContinueFromTheStoredRows(Release release) throws Exception {
+        restore(release);
+        List<SeparateInbox> beans = Stream.of("search", "reports")
+                .map(channel -> new SeparateInbox(application, schema, "billing", channel))
+                .toList();
+
+        assertThat(beans).map(bean -> bean.receive(own("/shop", 7))).containsOnly("REPEAT");
+        assertThat(beans).map(bean -> bean.receive(foreign("42"))).containsOnly("UNORDERED_DUPLICATE");
+        assertThat(beans).map(bean -> bean.receive(own("/shop", 8))).containsOnly("IN_ORDER");
+        assertThat(beans).map(bean -> bean.receive(own("/shop", 8))).containsOnly("REPEAT");
+        assertThat(beans).map(bean -> bean.receive(foreign("43"))).containsOnly("IN_ORDER");
+    }
+
+    @OnEachRelease
+    void theInboxContinuesFromItsStoredSequence(Release release) throws Exception {
+        restore(release);
         assertThat(receive(own("/shop", 6))).isEqualTo("INVERSION");
         assertThat(receive(own("/shop", 8))).isEqualTo("IN_ORDER");
     }
 
-    @OnEachUpgrade
+    @OnEachRelease
     @Tag("guard")
-    void retentionArchivesAndRemovesOnlyWhatHasExpired(Upgrade upgrade) throws Exception {
-        restore(upgrade);
+    void retentionArchivesAndRemovesOnlyWhatHasExpired(Release release) throws Exception {
+        restore(release);
         Map<String, Long> expiring = counts(EXPIRING);
         Map<String, Long> lasting = counts(LASTING);
         assertThat(retain(Duration.ofDays(7))).isEmpty();

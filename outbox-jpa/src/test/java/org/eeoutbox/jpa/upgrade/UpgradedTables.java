@@ -3,19 +3,19 @@ package org.eeoutbox.jpa.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
@@ -27,6 +27,7 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
+import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.OutboxStore;
@@ -34,7 +35,7 @@ import org.eeoutbox.spi.PublishedArchive;
 import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AfterEach;
 
-/** Opens a release's data with today's store and operations. */
+/** Migrates a release's data, and opens it with today's store and operations. */
 abstract class UpgradedTables {
 
     static final int SHARDS = 8;
@@ -67,33 +68,43 @@ abstract class UpgradedTables {
         as("outbox_relay");
     }
 
-    /** The data of a release, on its own schema version or migrated to the latest. */
-    record Upgrade(Release release, boolean migrated) {
-
-        /** From this release to the seventh, the last whose data is recorded in full. A release that has the latest schema is not migrated. */
-        static Stream<Upgrade> since(Release first) {
-            return EnumSet.range(first, Release.SEVENTH).stream()
-                    .flatMap(release -> Stream.of(new Upgrade(release, false), new Upgrade(release, true)))
-                    .filter(upgrade -> !upgrade.migrated() || ReleasedData.hasNewerSchema(upgrade.release()));
-        }
+    /** Loads a recording and migrates it. */
+    ReleasedData restore(Release release, String subject) throws IOException, SQLException {
+        ReleasedData data = load(new Dump(release, subject));
+        migrate();
+        return data;
     }
 
-    void restore(ReleasedData data, Upgrade upgrade) throws SQLException {
+    /** Fills the tables of the dump's schema version. */
+    ReleasedData load(Dump dump) throws IOException, SQLException {
+        ReleasedData data = new ReleasedData(dump, product);
         database = emptyDatabase();
         connection = database.getConnection();
         data.restore(connection);
-        grantRoles();
-        application = as("outbox_application").getConnection();
-        open(upgrade.migrated() ? Schema.Mode.CREATE : Schema.Mode.VALIDATE);
-        Scripts scripts = new Scripts(schema.dialect(), TableNames.DEFAULT);
-        assertThat(scripts.installed(connection))
-                .isEqualTo(upgrade.migrated() ? scripts.latest() : upgrade.release().schemaVersion);
+        if (hasRoles(dump.schemaVersion())) {
+            grantRoles();
+        }
+        return data;
     }
 
-    void open(Schema.Mode mode) {
-        if (mode == Schema.Mode.CREATE) {
-            new Schema(database, mode, TableNames.DEFAULT).dialect();
+    /** The SQL of the roles needs a table of version 2. */
+    static boolean hasRoles(int schemaVersion) {
+        return schemaVersion >= 2;
+    }
+
+    Scripts scripts() throws SQLException {
+        return new Scripts(Dialect.of(connection), TableNames.DEFAULT);
+    }
+
+    /** Migrates the tables as their owner, and opens them with the roles. */
+    void migrate() throws SQLException {
+        boolean hadRoles = hasRoles(scripts().installed(connection));
+        new Schema(database, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
+        assertThat(scripts().installed(connection)).isEqualTo(scripts().latest());
+        if (!hadRoles) {
+            grantRoles();
         }
+        application = as("outbox_application").getConnection();
         schema = new Schema(as("outbox_application"), Schema.Mode.VALIDATE, TableNames.DEFAULT);
         store = new JdbcOutboxStore(as("outbox_relay"), schema, SHARDS, true);
         operations = new OperationsDatabase(as("outbox_operator", "outbox_eraser"), schema).as("operator");
@@ -102,7 +113,9 @@ abstract class UpgradedTables {
     @AfterEach
     void disconnect() throws SQLException {
         connection.close();
-        application.close();
+        if (application != null) {
+            application.close();
+        }
     }
 
     /** Claims and acks, as a relay does, until no shard has work. */
@@ -131,6 +144,10 @@ abstract class UpgradedTables {
                                 AesGcmProtector.KEYS_KEY, "k2:Dw4NDAsKCQgHBgUEAwIBAA==,k1:AAECAwQFBgcICQoLDA0ODw==")
                         .build())
                 .orElseThrow();
+    }
+
+    OutboxInspection inspection() {
+        return new OperationsDatabase(as("outbox_operator"), schema).inspectAs("operator");
     }
 
     void republishQuarantine() {
