@@ -123,7 +123,7 @@ final class ShopWar {
 
     /** Has only local channels, with the defaults of the guides. */
     static Path withTaxService(Path directory) throws IOException {
-        War war = base(directory.resolve("shop.war"), ".*", "outbox.defaults=3\nconsole.password=" + Client.PASSWORD)
+        War war = base(directory.resolve("shop.war"), ".*", "console.password=" + Client.PASSWORD)
                 .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
         for (Class<?> type : List.of(Shop.class, Login.class, TaxedShop.class)) {
             war.withClass(type);
@@ -135,7 +135,6 @@ final class ShopWar {
     static Path withMessageDrivenBean(Path directory) throws IOException {
         War war = base(directory.resolve("shop.war"), "(?!.*(kafka|zstd|lz4|snappy)).*", """
                 console.password=%s
-                outbox.defaults=5
                 mp.messaging.outgoing.orders.connector=outbox-jms
                 mp.messaging.outgoing.orders.destination=jms/orders
                 mp.messaging.outgoing.orders.message-type=text

@@ -11,16 +11,12 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
@@ -38,9 +34,6 @@ class ConfigurationPageTest {
 
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(outbox\\.[^`]+)` \\|([^|]*)\\|(.*)\\|$");
-    private static final Pattern ROW_OF_SETS =
-            Pattern.compile("(?m)^\\| `([^`]+)` \\|([^|\\n]*)\\|([^|\\n]*)\\|([^|\\n]*)\\|([^|\\n]*)\\|.*\\|$");
-    private static final int NEWEST_SET = Integer.parseInt(Setting.DEFAULTS.max());
     private static final Pattern DEFAULT = Pattern.compile("^ `(?!outbox\\.)([^`]+)`");
     private static final Pattern RANGE = Pattern.compile("From `([^`]+)` to `([^`]+)`");
 
@@ -49,6 +42,7 @@ class ConfigurationPageTest {
 
     /** Other classes read these, when they need them. */
     private static final Set<String> READ_ELSEWHERE = Set.of(
+            "outbox.defaults",
             "outbox.relay",
             "outbox.consumer.<channel>.attempts.max",
             "outbox.kafka.shared-login",
@@ -130,7 +124,10 @@ class ConfigurationPageTest {
                 .orElseThrow();
         Matcher range = RANGE.matcher(row.meaning());
 
-        assertThat(valueIn(row.fallback())).isEqualTo(defaultOf(setting, NEWEST_SET));
+        assertThat(valueIn(row.fallback()))
+                .isEqualTo(new ConfigReader(config(Map.of()))
+                        .get(setting, "orders")
+                        .text());
         if (range.find()) {
             assertThat(List.of(range.group(1), range.group(2))).containsExactly(setting.min(), setting.max());
         } else if (DEPENDENT.matcher(row.documented()).matches()) {
@@ -140,33 +137,10 @@ class ConfigurationPageTest {
         }
     }
 
-    @Test
-    void theTableOfSetsHasExactlyTheDefaultsThatDiffer() throws IOException {
-        Map<String, List<String>> differing = new HashMap<>();
-        for (Setting setting : Setting.values()) {
-            List<String> defaults = IntStream.rangeClosed(1, NEWEST_SET)
-                    .mapToObj(set -> defaultOf(setting, set))
-                    .toList();
-            if (Set.copyOf(defaults).size() > 1) {
-                differing.put(setting.key(), defaults);
-            }
-        }
-
-        assertThat(tableOfSets()).isNotEmpty().containsExactlyInAnyOrderEntriesOf(differing);
-    }
-
     @ParameterizedTest
     @MethodSource("withDefaults")
-    void settingTheDocumentedDefaultChangesNothing(Row row) throws IOException, ReflectiveOperationException {
-        List<String> defaults =
-                tableOfSets().getOrDefault(row.documented(), Collections.nCopies(NEWEST_SET, valueIn(row.fallback())));
-
-        assertThat(read(Map.of(row.key(), defaults.get(0)))).isEqualTo(read(Map.of()));
-        for (int set = 2; set <= NEWEST_SET; set++) {
-            Map<String, String> explicit = new HashMap<>(selecting(set));
-            explicit.putIfAbsent(row.key(), defaults.get(set - 1));
-            assertThat(read(explicit)).as("set %d", set).isEqualTo(read(selecting(set)));
-        }
+    void settingTheDocumentedDefaultChangesNothing(Row row) throws ReflectiveOperationException {
+        assertThat(read(Map.of(row.key(), valueIn(row.fallback())))).isEqualTo(read(Map.of()));
         assertThat(isRead(row.key())).as("the key has an effect").isTrue();
     }
 
@@ -185,37 +159,10 @@ class ConfigurationPageTest {
         }
     }
 
-    /** Returns each key's documented defaults, beginning with set 1. Sets 3 and 4 share a column. */
-    private static Map<String, List<String>> tableOfSets() throws IOException {
-        return ROW_OF_SETS
-                .matcher(Files.readString(DOCS.resolve("../compatibility/defaults.md")))
-                .results()
-                .collect(Collectors.toMap(
-                        row -> "outbox." + row.group(1),
-                        row -> List.of(
-                                valueIn(row.group(2)),
-                                valueIn(row.group(3)),
-                                valueIn(row.group(4)),
-                                valueIn(row.group(4)),
-                                valueIn(row.group(5)))));
-    }
-
     /** Returns the default in a table's cell, which is empty if it follows from other settings. */
     private static String valueIn(String cell) {
         Matcher value = DEFAULT.matcher(cell);
         return value.find() ? value.group(1) : "";
-    }
-
-    private static String defaultOf(Setting setting, int set) {
-        return setting == Setting.DEFAULTS
-                ? setting.fallback()
-                : new ConfigReader(config(selecting(set)))
-                        .get(setting, "orders")
-                        .text();
-    }
-
-    private static Map<String, String> selecting(int set) {
-        return Map.of(Setting.DEFAULTS.key(), Integer.toString(set));
     }
 
     private static Config config(Map<String, String> values) {

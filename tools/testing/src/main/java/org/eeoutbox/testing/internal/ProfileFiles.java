@@ -20,7 +20,7 @@ final class ProfileFiles {
 
     private ProfileFiles() {}
 
-    /** The sources override the files that {@code config} has.  */
+    /** The sources override the files that {@code config} has. */
     static List<ConfigSource> missingFrom(Config config) {
         int ordinal = ConfigSource.DEFAULT_ORDINAL;
         for (ConfigSource source : config.getConfigSources()) {

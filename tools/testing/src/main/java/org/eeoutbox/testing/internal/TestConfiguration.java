@@ -24,7 +24,7 @@ import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.spi.AesGcmProtector;
 
 /** Combines the application's configuration with the kit's settings, and with the test's overrides above both. */
-public final class TestConfiguration {
+final class TestConfiguration {
     /** One shard makes the order of events independent of their aggregates' hashes. */
     private static final Map<String, String> SETTINGS = Map.of(
             "mp.config.profile",
@@ -51,7 +51,7 @@ public final class TestConfiguration {
     private final Config declared;
 
     /** Reads the sources of the thread's class loader. */
-    public TestConfiguration(Map<String, String> overrides) {
+    TestConfiguration(Map<String, String> overrides) {
         values.putAll(SmallRyeMetrics.settings());
         values.putAll(overrides);
         Config standard = read(values, List.of());
@@ -60,7 +60,7 @@ public final class TestConfiguration {
     }
 
     /** The configuration before it is adapted to the test's database. */
-    public Config declared() {
+    Config declared() {
         return declared;
     }
 
@@ -97,10 +97,9 @@ public final class TestConfiguration {
                     continue;
                 }
             }
-            String problem =
-                    "the database in " + file + ", whose key is not read. Save that file as UTF-8 without a byte order"
-                            + " mark and with ordinary line ends, and type the key again as '" + key + "'";
-            throw new OutboxConfigurationException("The test would run on H2, and not on " + problem + ".");
+            throw new OutboxConfigurationException("The test would run on H2, and not on the database in " + file
+                    + ", whose key is not read. Save that file as UTF-8 without a byte order"
+                    + " mark and with ordinary line ends, and type the key again as '" + key + "'.");
         }
     }
 

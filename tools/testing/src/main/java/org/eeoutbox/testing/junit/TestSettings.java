@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 record TestSettings(Map<String, String> config, @Nullable Class<? extends TestDatabase> database) {
 
+    /** The enclosing tests come first. */
     static TestSettings of(List<Class<?>> tests) {
         Map<String, String> config = new HashMap<>();
         Class<? extends TestDatabase> database = null;

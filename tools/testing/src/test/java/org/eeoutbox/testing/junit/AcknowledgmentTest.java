@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Singleton;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who acks a consumer's {@code Message}, in each set of defaults. */
+/** Who acks a consumer's {@code Message}. */
 @Tag("smoke")
 public class AcknowledgmentTest {
 
@@ -38,8 +37,7 @@ public class AcknowledgmentTest {
     /** Hands its first message to a thread that nacks it once the outbox has seen the method return. */
     @Singleton
     public static class Worker {
-        final CompletableFuture<Void> relayed = new CompletableFuture<>();
-        final CompletableFuture<Void> nacked = new CompletableFuture<>();
+
         int calls;
 
         @Incoming("jobs")
@@ -49,9 +47,8 @@ public class AcknowledgmentTest {
             }
             Thread caller = Thread.currentThread();
             new Thread(() -> {
-                        await().until(() -> relayed.isDone() || WAITS.contains(caller.getState()));
+                        await().until(() -> WAITS.contains(caller.getState()));
                         job.nack(new IllegalStateException("The work has failed."));
-                        nacked.complete(null);
                     })
                     .start();
             return CompletableFuture.completedStage(null);
@@ -113,46 +110,34 @@ public class AcknowledgmentTest {
     }
 
     private final Container container = new Container();
-    private final KitLog log = new KitLog();
 
     @AfterEach
     void stop() {
-        log.close();
+
         container.close();
     }
 
     @Test
-    void aLateNackIsRetriedOnSet4() throws Exception {
-        assertRetried(fireTo(Worker.class, 4, Map.of()));
+    void aLateNackIsRetried() throws Exception {
+        assertRetried(fireTo(Worker.class, Map.of()));
     }
 
     @Test
-    void theOlderSetsAckAtTheReturnAndNameTheAnnotation() throws Exception {
-        TestOutbox outbox = fireTo(Worker.class, 3, Map.of());
-        outbox.relay();
-        worker().relayed.complete(null);
-        worker().nacked.get();
-
-        assertThat(outbox.pending()).isEmpty();
-        assertThat(log.lines("OUTBOX-331")).singleElement().asString().contains("@Acknowledgment(MANUAL)");
-    }
-
-    @Test
-    void thatAnnotationHasTheLateNackRetried() throws Exception {
-        assertRetried(fireTo(AnnotatedWorker.class, 3, Map.of()));
+    void soIsItWithManualAcknowledgment() throws Exception {
+        assertRetried(fireTo(AnnotatedWorker.class, Map.of()));
     }
 
     @Test
     void aForgottenAckFailsAtTheTimeoutWithItsFix() throws Exception {
-        TestOutbox outbox = fireTo(NeverAcks.class, 4, Map.of("outbox.consumer.timeout", "50ms"));
+        TestOutbox outbox = fireTo(NeverAcks.class, Map.of("outbox.consumer.timeout", "50ms"));
 
         assertThatThrownBy(outbox::relay).hasStackTraceContaining("@Acknowledgment(POST_PROCESSING)");
-        assertThat(outbox.pending()).hasSize(1);
+        assertThat(outbox.parked()).hasSize(1);
     }
 
     @Test
     void postProcessingAndTheInboxNeedNoAck() throws Exception {
-        TestOutbox outbox = fireTo(AckedAfterwards.class, 4, Map.of());
+        TestOutbox outbox = fireTo(AckedAfterwards.class, Map.of());
         outbox.relay();
 
         assertThat(outbox.published()).hasSize(1);
@@ -160,14 +145,11 @@ public class AcknowledgmentTest {
 
     @ParameterizedTest
     @ValueSource(classes = {AcksFirst.class, AcksNothing.class, ManualWithoutMessage.class, ManualWithInbox.class})
-    void anIgnoredStrategyIsLoggedOnSet3AndRefusedOnSet4(Class<?> consumer) throws Exception {
-        TestOutbox outbox = fireTo(consumer, 3, Map.of());
-        outbox.relay();
-
-        assertThat(outbox.published()).hasSize(1);
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains(consumer.getName(), "POST_PROCESSING");
-        container.close();
-        assertThatThrownBy(() -> fireTo(consumer, 4, Map.of())).hasStackTraceContaining("which the outbox ignores");
+    void anIgnoredStrategyIsRefused(Class<?> consumer) {
+        assertThatThrownBy(() -> fireTo(consumer, Map.of()))
+                .hasStackTraceContaining(consumer.getName())
+                .hasStackTraceContaining("which the outbox ignores")
+                .hasStackTraceContaining("POST_PROCESSING");
     }
 
     private void assertRetried(TestOutbox outbox) {
@@ -175,18 +157,14 @@ public class AcknowledgmentTest {
         outbox.relay();
 
         assertThat(worker().calls).isEqualTo(2);
-        assertThat(outbox.published()).hasSize(1);
+        assertThat(outbox.pending()).isEmpty();
     }
 
     private Worker worker() {
         return container.beans().select(Worker.class).get();
     }
 
-    /** Without parking, so that the first {@code relay()} reports a failure in every set. */
-    private TestOutbox fireTo(Class<?> consumer, int set, Map<String, String> more) throws Exception {
-        Map<String, String> settings = new HashMap<>(more);
-        settings.put("outbox.defaults", Integer.toString(set));
-        settings.put("outbox.testing.parking", "false");
+    private TestOutbox fireTo(Class<?> consumer, Map<String, String> settings) throws Exception {
         container.start(
                 Deployment.of(AcknowledgmentTest.class).change(List.of(consumer, Job.class), List.of()), settings);
         TestOutbox outbox = new TestOutbox(container);

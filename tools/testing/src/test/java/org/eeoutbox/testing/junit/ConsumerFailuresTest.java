@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OutboxTest(beans = Shop.class, config = "outbox.defaults=4")
+@OutboxTest(beans = Shop.class)
 @Tag("smoke")
 class ConsumerFailuresTest {
     @Inject
@@ -130,22 +130,6 @@ class ConsumerFailuresTest {
 
             assertThat(outbox.quarantined()).hasSize(5);
             assertThat(billing.calls()).hasSize(8);
-        }
-    }
-
-    @Nested
-    @OutboxTest(config = "outbox.defaults=3")
-    class OnAnOlderSet {
-        @Test
-        void aParkedFailureMeetsAnExpectation() {
-            outbox.expectFailure(PermanentFailureException.class);
-            billing.failures().put("gin", new PermanentFailureException("Not for sale"));
-            orders.place("bob", "gin");
-
-            outbox.relay();
-
-            assertThat(outbox.parked()).hasSize(1);
-            assertThat(outbox.quarantined()).isEmpty();
         }
     }
 }

@@ -188,7 +188,7 @@ class ConsumerMistakesIT {
                         }));
         assertThat(String.join("", log)).contains("OUTBOX-323").doesNotContain("s3cret");
 
-        Consumers kit = new Consumers(registry, () -> null, /* parks= */ false, /* reportsParked= */ false);
+        Consumers kit = new Consumers(registry, () -> null, /* parks= */ false);
         kit.fromBroker("orders", encrypted("old", "1"));
         assertThatThrownBy(kit.failures()::report).hasCauseInstanceOf(OutboxPayloadException.class);
     }

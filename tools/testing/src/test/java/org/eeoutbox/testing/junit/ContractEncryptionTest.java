@@ -71,15 +71,15 @@ class ContractEncryptionTest {
 
     @Nested
     @Order(3)
-    @OutboxTest(beans = Resets.Unmarked.class, config = "outbox.defaults=4")
+    @OutboxTest(beans = Resets.Unmarked.class)
     class WithoutTheAnnotation {
         @Test
-        void failsUntilTheFileIsUpdated(TestOutbox outbox) throws IOException {
+        void failsUntilTheChangeIsAccepted(TestOutbox outbox) throws IOException {
             failure(outbox, "reset", UNMARKED).hasMessageContainingAll(LOST, "Restore @Sensitive");
             outbox.assertContract(OF_RELEASE_9, UNMARKED);
 
             Path accepted = Files.copy(file("reset"), file("accepted"));
-            ContractTest.update(outbox, accepted, UNMARKED);
+            ContractTest.accept(outbox, accepted, UNMARKED);
             outbox.assertContract(accepted, UNMARKED);
         }
     }

@@ -165,9 +165,8 @@ class ContractNarrowingTest {
                 .hasMessageNotContainingAny("consumer 'wide'", "'note'", "'kinds' ");
     }
 
-    /** Release 5 passed such a change, which may have been made long ago. */
     @Test
-    void aFileOfRelease5OnlyWarns(TestOutbox outbox, @TempDir Path folder) throws IOException {
+    void aFileWithoutARevisionIsCheckedToo(TestOutbox outbox, @TempDir Path folder) throws IOException {
         String contract = """
                 {"published": [], "groups": {}, "destinations": {}, "consumers": [
                     {"name": "narrow", "channel": "pets", "reads": [{"type": "pet.narrow", "samples": [%s]}]}]}
@@ -176,13 +175,8 @@ class ContractNarrowingTest {
                     "lines": [{"tags": ["small", "small"]}]}""");
         Path file = Files.writeString(folder.resolve("outbox-contract.json"), contract);
 
-        try (KitLog log = new KitLog()) {
-            outbox.assertContract(file, samples);
-            assertThat(log.lines("OUTBOX-604"))
-                    .singleElement()
-                    .asString()
-                    .contains("'kind' could hold any text", "'lines[].tags' could hold equal elements");
-            assertThat(log.lines("OUTBOX-355")).hasSize(1);
-        }
+        assertThatThrownBy(() -> outbox.assertContract(file, samples))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("'kind' could hold any text", "'lines[].tags' could hold equal elements");
     }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Contract files as merges and editors leave them. */
 @NullMarked
 @Tag("smoke")
+@OutboxTest(beans = Releases.First.class)
 class ContractSyntaxTest {
     private static final Object PLACED = new Releases.First.Placed("42", BigDecimal.TEN);
     private static final String VALID = """
@@ -30,7 +30,7 @@ class ContractSyntaxTest {
             }
             """;
 
-    /** Each file with its report. Release 9 has accepted them all. */
+    /** Each file with its report. */
     private static final Map<String, String> AMBIGUOUS = Map.of(
             VALID.replace("\"groups\"", "\"revision\": \"2\", \"groups\""),
             "Line 4 needs a number for 'revision'.",
@@ -43,54 +43,31 @@ class ContractSyntaxTest {
             VALID + ">>>>>>> main\n",
             "Line 7 has text after the end of the contract.");
 
-    @Nested
-    @OutboxTest(beans = Releases.First.class, config = "outbox.defaults=4")
-    class OnSet4 {
-        @Test
-        void aBadMergeFailsWithItsLineAndIsNotOverwritten(TestOutbox outbox, @TempDir Path folder) throws IOException {
-            Map<String, String> damaged = new HashMap<>(AMBIGUOUS);
-            damaged.put(
-                    VALID.replace("\"consumers\": [", "\"consumers\": [{\"name\": null}"),
-                    "Line 3 needs a string for 'name'.");
-            damaged.put(VALID.substring(0, VALID.indexOf(']')), "Line 2 is not valid JSON");
-            damaged.put(VALID.replace("    \"groups", "<<<<<<< HEAD\n\"groups"), "Line 4 is not valid JSON");
-            for (Map.Entry<String, String> each : damaged.entrySet()) {
-                Path file = Files.writeString(folder.resolve("contract.json"), each.getKey());
+    @Test
+    void aBadMergeFailsWithItsLineAndIsNotOverwritten(TestOutbox outbox, @TempDir Path folder) throws IOException {
+        Map<String, String> damaged = new HashMap<>(AMBIGUOUS);
+        damaged.put(
+                VALID.replace("\"consumers\": [", "\"consumers\": [{\"name\": null}"),
+                "Line 3 needs a string for 'name'.");
+        damaged.put(VALID.substring(0, VALID.indexOf(']')), "Line 2 is not valid JSON");
+        damaged.put(VALID.replace("    \"groups", "<<<<<<< HEAD\n\"groups"), "Line 4 is not valid JSON");
+        for (Map.Entry<String, String> each : damaged.entrySet()) {
+            Path file = Files.writeString(folder.resolve("contract.json"), each.getKey());
 
-                assertThatThrownBy(() -> outbox.assertContract(file, PLACED))
-                        .isInstanceOf(AssertionError.class)
-                        .hasMessageContaining(each.getValue());
-                assertThatThrownBy(() -> ContractTest.update(outbox, file, PLACED))
-                        .hasMessageContaining(each.getValue());
-                assertThat(file).hasContent(each.getKey());
-            }
-        }
-
-        @Test
-        void anotherEncodingIsNamed(TestOutbox outbox, @TempDir Path folder) throws IOException {
-            Path file = Files.writeString(folder.resolve("contract.json"), VALID, StandardCharsets.UTF_16);
-            assertThatThrownBy(() -> outbox.assertContract(file, PLACED)).hasMessageContaining("Save it as UTF-8");
-
-            Files.writeString(file, "\uFEFF" + VALID + " \r\n");
-            outbox.assertContract(file, PLACED);
+            assertThatThrownBy(() -> outbox.assertContract(file, PLACED))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining(each.getValue());
+            assertThatThrownBy(() -> ContractTest.update(outbox, file, PLACED)).hasMessageContaining(each.getValue());
+            assertThat(file).hasContent(each.getKey());
         }
     }
 
-    @Nested
-    @OutboxTest(beans = Releases.First.class, config = "outbox.defaults=3")
-    class OnSet3 {
-        @Test
-        void aBadMergeIsAWarning(TestOutbox outbox, @TempDir Path folder) throws IOException {
-            for (Map.Entry<String, String> each : AMBIGUOUS.entrySet()) {
-                try (KitLog log = new KitLog()) {
-                    outbox.assertContract(Files.writeString(folder.resolve("contract.json"), each.getKey()), PLACED);
+    @Test
+    void anotherEncodingIsNamed(TestOutbox outbox, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("contract.json"), VALID, StandardCharsets.UTF_16);
+        assertThatThrownBy(() -> outbox.assertContract(file, PLACED)).hasMessageContaining("Save it as UTF-8");
 
-                    assertThat(log.lines("OUTBOX-613"))
-                            .singleElement()
-                            .asString()
-                            .contains(each.getValue());
-                }
-            }
-        }
+        Files.writeString(file, "\uFEFF" + VALID + " \r\n");
+        outbox.assertContract(file, PLACED);
     }
 }

@@ -28,6 +28,7 @@ class ContractTest {
     private static final BigDecimal TOTAL = new BigDecimal("19.99");
     private static final First.Placed PLACED = new First.Placed("42", TOTAL);
     private static final String KAFKA = "mp.messaging.outgoing.orders.connector=smallrye-kafka";
+    private static final String RETRY = "outbox.consumer.on-failure=retry";
 
     /** Users keep such files, so this text has to stay readable. */
     private static final String RELEASED = """
@@ -83,10 +84,10 @@ class ContractTest {
                                     ],
                     """)
             .replace("0.12345678901234567891\n", "0.12345678901234567891,\n                    null\n")
-            .replace("\"groups\": {", "\"parking\": {\n    },\n    \"groups\": {");
+            .replace("\"groups\": {", "\"parking\": {\n        \"orders\": true\n    },\n    \"groups\": {");
 
-    private static final String PARKED = CURRENT.replace("\"parking\": {", "\"parking\": {\"orders\": true");
-    private static final String PARKED_IN_PRODUCTION = PARKED.replace("\"orders\": true", "\"%prod.orders\": true");
+    private static final String NOT_PARKED = CURRENT.replace("\"orders\": true", "");
+    private static final String PARKED_IN_PRODUCTION = CURRENT.replace("\"orders\": true", "\"%prod.orders\": true");
 
     private static final String ON_KAFKA =
             RELEASED.replace("\"groups\": {", "\"groups\": {\"orders\": [\"billing.orders\"]");
@@ -113,7 +114,15 @@ class ContractTest {
     }
 
     static void update(TestOutbox outbox, Path file, Object... samples) {
-        System.setProperty("updateOutboxContract", "");
+        rewrite("", outbox, file, samples);
+    }
+
+    static void accept(TestOutbox outbox, Path file, Object... samples) {
+        rewrite("incompatible", outbox, file, samples);
+    }
+
+    private static void rewrite(String mode, TestOutbox outbox, Path file, Object... samples) {
+        System.setProperty("updateOutboxContract", mode);
         try {
             outbox.assertContract(file, samples);
         } finally {
@@ -187,10 +196,10 @@ class ContractTest {
                     The application breaks its contract, %s:
                     - In version 1 of 'order.placed', 'total' is gone and 'amount' is new. Consumers would misread events. \
                     Undo the change, or raise the version to 2 and give the consumers an Upcaster from version 1.
-                    If no stored or in-flight event is affected, run this test with -DupdateOutboxContract to accept the change.""", file);
+                    If no stored or in-flight event is affected, run this test with -DupdateOutboxContract=incompatible to accept the change.""", file);
             assertThat(file).hasContent(RELEASED);
 
-            update(outbox, sample);
+            accept(outbox, file, sample);
             assertThat(log.lines("OUTBOX-357")).singleElement().asString().contains("'total' is gone");
             outbox.assertContract(file, sample);
         }
@@ -268,19 +277,17 @@ class ContractTest {
         class WhoseUpcasterForgetsThem {
             @Test
             void failsUntilTheChangeIsAccepted(TestOutbox outbox) throws IOException {
-                outbox.assertContract(file, sample);
-                assertThat(log.lines("OUTBOX-604")).singleElement().asString().contains("'currency', 'items', 'note'");
+                failure(outbox, sample).hasMessageContaining("no value for 'currency', 'items', 'note'");
 
                 recorded(CURRENT);
                 failure(outbox, sample)
                         .hasMessageContainingAll(
                                 "'billing'", "no value for 'currency', 'items', 'note'", "Upcaster from version 1");
 
-                update(outbox, sample);
+                accept(outbox, file, sample);
                 assertThat(log.lines("OUTBOX-357")).hasSize(1);
                 assertThat(file).content().contains("\"version\": 1");
                 outbox.assertContract(file, sample);
-                assertThat(log.lines("OUTBOX-604")).hasSize(1);
             }
         }
 
@@ -296,11 +303,11 @@ class ContractTest {
     }
 
     @Nested
-    @OutboxTest(beans = First.class)
+    @OutboxTest(beans = First.class, config = RETRY)
     class WithoutParking {
         @Test
         void failsIfTheChannelParked(TestOutbox outbox) throws IOException {
-            recorded(PARKED);
+            recorded(CURRENT);
             failure(outbox, PLACED)
                     .hasMessageContainingAll(
                             "channel 'orders' no longer parks", "'outbox.consumer.orders.on-failure=park'");
@@ -311,16 +318,18 @@ class ContractTest {
     }
 
     @Nested
-    @OutboxTest(beans = First.class, config = "outbox.consumer.orders.on-failure=park")
+    @OutboxTest(
+            beans = First.class,
+            config = {RETRY, "outbox.consumer.orders.on-failure=park"})
     class WithParking {
         @Test
         void recordsIt(TestOutbox outbox) throws IOException {
-            recorded(CURRENT);
+            recorded(NOT_PARKED);
             outbox.assertContract(file, PLACED);
             assertThat(log.lines("OUTBOX-355")).hasSize(1);
 
             update(outbox, PLACED);
-            assertThat(file).content().isEqualToIgnoringWhitespace(PARKED);
+            assertThat(file).content().isEqualToIgnoringWhitespace(CURRENT);
         }
 
         @Nested
@@ -328,7 +337,7 @@ class ContractTest {
         class ExceptInProduction {
             @Test
             void fails(TestOutbox outbox) throws IOException {
-                recorded(PARKED);
+                recorded(CURRENT);
                 failure(outbox, PLACED).hasMessageContaining("'%prod.outbox.consumer.orders.on-failure=park'");
             }
         }
@@ -339,7 +348,7 @@ class ContractTest {
     class WithParkingMovedToTheGeneralKey {
         @Test
         void isNoChange(TestOutbox outbox) throws IOException {
-            recorded(PARKED);
+            recorded(CURRENT);
             outbox.assertContract(file, PLACED);
             assertThat(log.lines("OUTBOX-35")).isEmpty();
         }
@@ -349,14 +358,16 @@ class ContractTest {
         class WhichTheChannelOverrides {
             @Test
             void fails(TestOutbox outbox) throws IOException {
-                recorded(PARKED);
+                recorded(CURRENT);
                 failure(outbox, PLACED).hasMessageContaining("channel 'orders' no longer parks");
             }
         }
     }
 
     @Nested
-    @OutboxTest(beans = First.class, config = "%prod.outbox.consumer.on-failure=park")
+    @OutboxTest(
+            beans = First.class,
+            config = {RETRY, "%prod.outbox.consumer.on-failure=park"})
     class WithTheGeneralKeyInProductionOnly {
         @Test
         void recordsThatProfile(TestOutbox outbox) {

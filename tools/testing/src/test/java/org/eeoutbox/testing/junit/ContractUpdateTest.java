@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("smoke")
-@OutboxTest(beans = Releases.AddedField.class, config = "outbox.defaults=5")
+@OutboxTest(beans = Releases.AddedField.class)
 class ContractUpdateTest {
     private static final Object SAMPLE = new Releases.AddedField.Placed("42", BigDecimal.TEN, "fragile");
 

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Observers with a negative priority, of types that the deployment cannot relate to an outbox event. */
 @Tag("smoke")
 @Tag("guard")
-@OutboxTest(
-        beans = {ObservedShop.class, EarlyObserversTest.Audits.class},
-        config = "outbox.defaults=5")
+@OutboxTest(beans = {ObservedShop.class, EarlyObserversTest.Audits.class})
 class EarlyObserversTest {
 
     interface Audited {}

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
 @Tag("guard")
-@OutboxTest(beans = EntityCallbackTest.App.class, config = "outbox.defaults=5")
+@OutboxTest(beans = EntityCallbackTest.App.class)
 class EntityCallbackTest {
 
     public static class App {

@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Set 5 refuses a forgotten annotation, the id 0 and a hidden field that is published. Set 4 warns. */
+/** A forgotten annotation, the id 0 and a hidden field that is published are refused. */
 @NullMarked
 @Tag("smoke")
 @SuppressWarnings("NullAway.Init")
@@ -106,7 +107,7 @@ class EventMistakesTest {
 
     private final Container container = new Container();
     private final KitLog log = new KitLog();
-    private final Map<String, String> settings = new HashMap<>(Map.of("outbox.defaults", "5"));
+    private final Map<String, String> settings = new HashMap<>();
 
     @AfterEach
     void stop() {
@@ -132,9 +133,7 @@ class EventMistakesTest {
     void viewsKeepWorking(boolean forwarded) throws Exception {
         Orders orders = forwarded ? start(Forwarder.class) : start(Refunds.class, Views.class);
 
-        orders.fire(new Refunded(1));
-
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThatCode(() -> orders.fire(new Refunded(1))).doesNotThrowAnyException();
     }
 
     @Test
@@ -184,27 +183,7 @@ class EventMistakesTest {
                 .forEach(orders::fire);
 
         // The build's own system properties, such as outbox.tests.jdk, are rightly reported as unknown keys.
-        assertThat(log.lines("OUTBOX-1"))
-                .filteredOn(line -> !line.contains("'outbox.tests."))
-                .noneMatch(line -> line.matches("OUTBOX-1(05|10|15).*"));
-    }
-
-    @Test
-    void set4WarnsOnceOfEach() throws Exception {
-        settings.put("outbox.defaults", "4");
-        Orders orders = start(Refunds.class, Payouts.class, Joined.class);
-
-        List.of(new Refunded(1), new Placed(0L, List.of()), new Joined("1", new Customer()))
-                .forEach(orders::fire);
-
-        assertThat(log.lines("OUTBOX-115"))
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("is not @Outboxed"),
-                        second -> assertThat(second).contains("isBlocked although"));
-        assertThat(log.lines("OUTBOX-105")).hasSize(1);
-        assertThat(log.lines("OUTBOX-108"))
-                .filteredOn(line -> line.contains("isBlocked although"))
-                .hasSize(1);
+        assertThat(log.lines("OUTBOX-110")).allMatch(line -> line.contains("'outbox.tests."));
     }
 
     private Orders start(Class<?>... more) throws Exception {

@@ -36,9 +36,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @Tag("smoke")
 @SuppressWarnings("NullAway.Init")
-@OutboxTest(
-        beans = {ObservedShop.class, FireAtomicityTest.Extremes.class},
-        config = "outbox.defaults=5")
+@OutboxTest(beans = {ObservedShop.class, FireAtomicityTest.Extremes.class})
 @Tag("guard")
 class FireAtomicityTest {
 

@@ -7,9 +7,7 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OutboxTest(
-        beans = Shop.class,
-        config = {"outbox.defaults=3", "outbox.attempts.max=1"})
+@OutboxTest(beans = Shop.class, config = "outbox.attempts.max=1")
 @Tag("smoke")
 class KitAttemptsTest {
 
@@ -23,7 +21,8 @@ class KitAttemptsTest {
     void oneKeyTakesAnOrdinaryFailureToTheQuarantine(TestOutbox outbox) {
         billing.failures().put("tea", new IllegalStateException("No price"));
         orders.place("ann", "tea");
-        outbox.relay();
+        assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
+        assertThat(outbox.quarantined()).isEmpty();
 
         assertThatThrownBy(outbox::relay).isInstanceOf(ConsumerFailedException.class);
         assertThat(outbox.quarantined()).hasSize(1);

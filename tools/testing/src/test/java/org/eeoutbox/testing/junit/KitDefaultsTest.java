@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@OutboxTest(beans = Shop.class, config = "outbox.defaults=2")
+@OutboxTest(beans = Shop.class)
 @Tag("smoke")
 class KitDefaultsTest {
 
@@ -18,6 +18,7 @@ class KitDefaultsTest {
 
     @Test
     void itParksAsTheServerDoes(TestOutbox outbox) {
+        outbox.expectFailure(IllegalStateException.class);
         billing.failures().put("tea", new IllegalStateException("No price"));
         orders.place("ann", "tea");
         orders.place("bob", "jam");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 @OutboxTest(
         beans = Shop.class,
-        config = {"outbox.consumer.on-failure=park", "outbox.consumer.payments.on-failure=quarantine"})
+        config = {"outbox.testing.parking=false", "outbox.consumer.payments.on-failure=quarantine"})
 @Tag("smoke")
 class KitParkingTest {
     @Inject
@@ -44,6 +44,7 @@ class KitParkingTest {
     @Test
     void aLocalEventIsParkedForTheFailingConsumerAlone() {
         outbox.enableParking();
+        outbox.expectFailure(IllegalStateException.class);
         billing.failures().put("tea", new IllegalStateException("No price"));
         orders.place("ann", "tea");
         orders.place("ann", "milk");
@@ -75,9 +76,12 @@ class KitParkingTest {
         outbox.enableParking();
         billing.failures().put("tax", new IllegalStateException("No rate"));
 
-        outbox.receive("payments", new FeeCharged("tax"));
+        assertThatThrownBy(() -> outbox.receive("payments", new FeeCharged("tax")))
+                .hasRootCauseMessage("No rate");
         outbox.receive("payments", new FeeCharged("postage"));
-        assertThatThrownBy(outbox::relay).hasMessageContaining("payments@fees").hasRootCauseMessage("No rate");
+        assertThatThrownBy(outbox::relay)
+                .hasMessageContaining("'fees' of channel 'payments'")
+                .hasRootCauseMessage("No rate");
         assertThatThrownBy(outbox::relay).hasRootCauseMessage("No rate");
 
         assertThat(outbox.quarantined()).hasSize(1);

@@ -31,17 +31,14 @@ class MissingLibrariesTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Note.class, Notes.class})
-    void constraintsNeedAValidatorFromSetFourOn(Class<?> constrained) throws Exception {
-        assertThatThrownBy(() -> start(constrained, Map.of("outbox.defaults", "4")))
+    void constraintsNeedAValidator(Class<?> constrained) {
+        assertThatThrownBy(() -> start(constrained, Map.of()))
                 .hasMessageContainingAll(constrained.getName(), VALIDATOR);
-
-        start(constrained, Map.of("outbox.defaults", "3"));
     }
 
     @Test
     void aUnitWithoutValidationNeedsNone() {
-        assertThat(catchThrowable(() -> start(
-                        Note.class, Map.of("outbox.defaults", "4", "jakarta.persistence.validation.mode", "NONE"))))
+        assertThat(catchThrowable(() -> start(Note.class, Map.of("jakarta.persistence.validation.mode", "NONE"))))
                 .isNull();
     }
 
@@ -52,9 +49,7 @@ class MissingLibrariesTest {
     }
 
     @Nested
-    @OutboxTest(
-            beans = {Shop.class, Statistics.class},
-            config = "outbox.defaults=4")
+    @OutboxTest(beans = {Shop.class, Statistics.class})
     class Injected {
         @Inject
         Statistics statistics;

@@ -7,23 +7,16 @@ import jakarta.ejb.EJB;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
-@OutboxTest(beans = Shop.class, config = "outbox.defaults=5")
+@OutboxTest(beans = Shop.class)
 class NestedResourcesTest {
-    private final KitLog log = new KitLog();
-
-    @AfterEach
-    void closeLog() {
-        log.close();
-    }
 
     @Nested
-    class OnSet5 {
+    class OfAnInnerClass {
         @PersistenceContext
         EntityManager em;
 
@@ -41,19 +34,6 @@ class NestedResourcesTest {
                             .getSingleResult())
                     .isEqualTo("ann");
             assertThat(source).isNotNull();
-        }
-    }
-
-    @Nested
-    @OutboxTest(config = "outbox.defaults=4")
-    class OnSet4 {
-        @Resource
-        String greeting = "Only a server could inject this.";
-
-        @Test
-        void areIgnoredWithAWarning() {
-            assertThat(greeting).startsWith("Only");
-            assertThat(log.lines("OUTBOX-118")).singleElement().asString().contains("OnSet4");
         }
     }
 }

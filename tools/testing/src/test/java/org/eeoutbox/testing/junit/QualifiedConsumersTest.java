@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Qualifiers are not stored, so set 5 refuses an event that a consumer's qualifier excludes. Older sets warn. */
+/** Qualifiers are not stored, so an event that a consumer's qualifier excludes is refused. */
 @Tag("smoke")
 @Tag("guard")
 class QualifiedConsumersTest {
@@ -283,20 +283,20 @@ class QualifiedConsumersTest {
 
     @Test
     void anEventWithAnotherQualifierFailsTheDeployment() {
-        assertThatThrownBy(() -> start(5, Charges.class, Cancellations.class))
+        assertThatThrownBy(() -> start(Charges.class, Cancellations.class))
                 .hasStackTraceContaining("Charges.charge has the qualifier")
                 .hasStackTraceContaining("one event class for each fact");
     }
 
     @Test
     void soDoesAnotherValueOfTheQualifier() {
-        assertThatThrownBy(() -> start(5, Charges.class, Phone.class))
+        assertThatThrownBy(() -> start(Charges.class, Phone.class))
                 .hasStackTraceContaining("Charges.charge has the qualifier");
     }
 
     @Test
     void aQualifierThatIsSelectedOrMissingFailsEachFire() throws Exception {
-        Desk desk = start(5, Charges.class);
+        Desk desk = start(Charges.class);
         Demarcation transaction = container.beans().select(Demarcation.class).get();
 
         assertThatThrownBy(desk::cancel).hasMessageContaining("Charges.charge has the qualifier");
@@ -306,14 +306,14 @@ class QualifiedConsumersTest {
 
     @Test
     void aQualifierThatExcludesNothingKeepsWorking() throws Exception {
-        start(5, Charges.class, Archive.class).book();
+        start(Charges.class, Archive.class).book();
 
         assertThat(log.lines("OUTBOX-115")).isEmpty();
     }
 
     @Test
     void soDoQualifiersThatNoConsumerHas() throws Exception {
-        Desk desk = start(5, Archive.class, Cancellations.class);
+        Desk desk = start(Archive.class, Cancellations.class);
 
         desk.book();
         desk.cancel();
@@ -324,7 +324,7 @@ class QualifiedConsumersTest {
     /** That consumer could only have been meant to get every event. */
     @Test
     void aQualifierThatNoEventHasIsOnlyLogged() throws Exception {
-        Desk desk = start(5, Refunds.class);
+        Desk desk = start(Refunds.class);
         Demarcation transaction = container.beans().select(Demarcation.class).get();
 
         transaction.run(() -> desk.unqualified().fire(new Booking("1")));
@@ -335,18 +335,8 @@ class QualifiedConsumersTest {
     }
 
     @Test
-    void set4WarnsOnce() throws Exception {
-        Desk desk = start(4, Charges.class);
-
-        desk.cancel();
-        desk.cancel();
-
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Charges.charge has the qualifier");
-    }
-
-    @Test
     void namedDoesNotCountIfNoEventHasIt() throws Exception {
-        Desk desk = start(5, Mailer.class, Cancellations.class, Unqualified.class, NamedTexts.class);
+        Desk desk = start(Mailer.class, Cancellations.class, Unqualified.class, NamedTexts.class);
 
         desk.book();
         desk.cancel();
@@ -357,7 +347,7 @@ class QualifiedConsumersTest {
 
     @Test
     void theQualifierBesideNamedStillCounts() throws Exception {
-        Desk desk = start(5, Receipts.class);
+        Desk desk = start(Receipts.class);
 
         desk.book();
 
@@ -366,21 +356,21 @@ class QualifiedConsumersTest {
 
     @Test
     void namedCountsIfAnInjectedEventHasIt() {
-        assertThatThrownBy(() -> start(5, Mailer.class, NamedBookings.class))
+        assertThatThrownBy(() -> start(Mailer.class, NamedBookings.class))
                 .hasStackTraceContaining("Mailer.mail has the qualifier");
     }
 
     @ParameterizedTest
     @ValueSource(classes = {NamedBookings.class, NamedObjects.class})
     void anEventWithoutTheInjectedNameIsRefused(Class<?> named) throws Exception {
-        deploy(5, Mailer.class, named, Unqualified.class);
+        deploy(Mailer.class, named, Unqualified.class);
 
         assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("Mailer.mail has the qualifier");
     }
 
     @Test
     void anotherSelectedNameIsRefused() throws Exception {
-        deploy(5, Mailer.class, Unqualified.class);
+        deploy(Mailer.class, Unqualified.class);
 
         assertThatThrownBy(() -> fire(Unqualified.class, NamedLiteral.of("cancellation")))
                 .hasStackTraceContaining("Mailer.mail has the qualifier");
@@ -388,7 +378,7 @@ class QualifiedConsumersTest {
 
     @Test
     void namedCountsOnceAnEventWasFiredWithIt() throws Exception {
-        deploy(5, Mailer.class, Unqualified.class);
+        deploy(Mailer.class, Unqualified.class);
 
         fire(Unqualified.class, NamedLiteral.of("booking"));
         assertThat(log.lines("OUTBOX-115")).isEmpty();
@@ -401,7 +391,7 @@ class QualifiedConsumersTest {
 
     @Test
     void defaultAndAnyExcludeNoEventWithoutAQualifier() throws Exception {
-        deploy(5, Statistics.class, Archive.class, Unqualified.class, OfAny.class);
+        deploy(Statistics.class, Archive.class, Unqualified.class, OfAny.class);
 
         fire(Unqualified.class);
         fire(OfAny.class);
@@ -412,7 +402,7 @@ class QualifiedConsumersTest {
 
     @Test
     void defaultBesideAnInjectedQualifierIsOnlyLogged() throws Exception {
-        Desk desk = start(5, Statistics.class);
+        Desk desk = start(Statistics.class);
         assertThat(log.lines("OUTBOX-115")).hasSize(1);
 
         desk.book();
@@ -425,7 +415,7 @@ class QualifiedConsumersTest {
 
     @Test
     void soIsDefaultBesideASelectedQualifier() throws Exception {
-        deploy(5, Statistics.class, Unqualified.class);
+        deploy(Statistics.class, Unqualified.class);
 
         fire(Unqualified.class, CANCELLED);
 
@@ -434,7 +424,7 @@ class QualifiedConsumersTest {
 
     @Test
     void repeatedQualifiersThatExcludeNothingKeepWorking() throws Exception {
-        deploy(5, Upgrades.class, Lounge.class, VipsAbroad.class);
+        deploy(Upgrades.class, Lounge.class, VipsAbroad.class);
 
         fire(VipsAbroad.class);
 
@@ -443,7 +433,7 @@ class QualifiedConsumersTest {
 
     @Test
     void aRepeatedQualifierOfAnInjectedEventMeetsAConsumersQualifier() throws Exception {
-        deploy(5, Upgrades.class, Vips.class, MadeByVipsAbroad.class);
+        deploy(Upgrades.class, Vips.class, MadeByVipsAbroad.class);
 
         fire(Vips.class);
         fire(MadeByVipsAbroad.class);
@@ -453,7 +443,7 @@ class QualifiedConsumersTest {
 
     @Test
     void aConsumersRepeatedQualifierIsOnlyLogged() throws Exception {
-        deploy(5, Lounge.class, Vips.class, VipsAbroad.class);
+        deploy(Lounge.class, Vips.class, VipsAbroad.class);
         assertThat(log.lines("OUTBOX-115")).hasSize(1);
 
         fire(Vips.class);
@@ -466,7 +456,7 @@ class QualifiedConsumersTest {
 
     @Test
     void anInjectedEventsRepeatedQualifiersDoNotFailTheDeployment() throws Exception {
-        deploy(5, Upgrades.class, Vips.class, GroupsAbroad.class);
+        deploy(Upgrades.class, Vips.class, GroupsAbroad.class);
 
         fire(Vips.class);
 
@@ -475,7 +465,7 @@ class QualifiedConsumersTest {
 
     @Test
     void norDoTheyFailAnEventWithoutAQualifier() throws Exception {
-        deploy(5, Upgrades.class, VipsAbroad.class, Unqualified.class);
+        deploy(Upgrades.class, VipsAbroad.class, Unqualified.class);
 
         fire(Unqualified.class);
 
@@ -485,13 +475,13 @@ class QualifiedConsumersTest {
     /** The deployment cannot see whether the code adds the consumer's qualifier with {@code select}. */
     @Test
     void anInjectedEventThatLacksTheQualifierFailsTheDeployment() {
-        assertThatThrownBy(() -> start(5, Charges.class, Urgent.class))
+        assertThatThrownBy(() -> start(Charges.class, Urgent.class))
                 .hasStackTraceContaining("Charges.charge has the qualifier");
     }
 
     @Test
     void itDeploysWithBothQualifiers() throws Exception {
-        start(5, Charges.class, UrgentAndMade.class);
+        start(Charges.class, UrgentAndMade.class);
 
         fire(UrgentAndMade.class);
 
@@ -503,16 +493,14 @@ class QualifiedConsumersTest {
         container.beans().select(Demarcation.class).get().run(() -> event.fire(new Booking("1")));
     }
 
-    private Desk start(int defaults, Class<?>... more) throws Exception {
-        deploy(defaults, Stream.concat(Stream.of(Desk.class), Stream.of(more)).toArray(Class<?>[]::new));
+    private Desk start(Class<?>... more) throws Exception {
+        deploy(Stream.concat(Stream.of(Desk.class), Stream.of(more)).toArray(Class<?>[]::new));
         return container.beans().select(Desk.class).get();
     }
 
-    private void deploy(int defaults, Class<?>... more) throws Exception {
+    private void deploy(Class<?>... more) throws Exception {
         List<Class<?>> classes = new ArrayList<>(List.of(Booking.class));
         classes.addAll(List.of(more));
-        container.start(
-                Deployment.of(QualifiedConsumersTest.class).change(classes, List.of()),
-                Map.of("outbox.defaults", Integer.toString(defaults)));
+        container.start(Deployment.of(QualifiedConsumersTest.class).change(classes, List.of()), Map.of());
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer that fires the event which it is handling gets it again. */
 @Tag("smoke")
-@OutboxTest(beans = ObservedShop.class, config = "outbox.defaults=5")
+@OutboxTest(beans = ObservedShop.class)
 class RefiredEventTest {
 
     @Inject

@@ -66,9 +66,7 @@ class ServerComponentsTest {
     }
 
     @Nested
-    @OutboxTest(
-            beans = {Shop.class, Rest.class, Ann.class},
-            config = "outbox.defaults=3")
+    @OutboxTest(beans = {Shop.class, Rest.class, Ann.class})
     class WithAScope {
         @Inject
         Rest.Account account;
@@ -88,7 +86,7 @@ class ServerComponentsTest {
 
     @Nested
     @OutboxTest(beans = {Shop.class, Rest.class, FakeGifts.class, AuditProducer.class, Rest.Orders.class})
-    class WrittenForRelease8 {
+    class WithReplacedResources {
         @Inject
         Rest.Gifts gifts;
 
@@ -98,14 +96,10 @@ class ServerComponentsTest {
         @Inject
         Rest.Orders orders;
 
-        @Inject
-        Rest.Account account;
-
         @Test
         void keepsItsReplacementsAndItsKey(TestOutbox outbox) {
             assertThat(gifts).isInstanceOf(FakeGifts.class);
             assertThat(audit).isSameAs(AuditProducer.AUDIT);
-            assertThat(account.language()).isEqualTo("en");
 
             orders.place("tea");
             outbox.relay();
@@ -224,7 +218,7 @@ class ServerComponentsTest {
             }
 
             public String language() {
-                return headers == null ? "en" : headers.getHeaderString("Accept-Language");
+                return headers.getHeaderString("Accept-Language");
             }
         }
     }

@@ -129,7 +129,7 @@ public class SharedJarTest {
     @Test
     void aConsumerNeedsNoSettingsForOtherClassesAndCannotFireThem() throws Exception {
         TestOutbox outbox = start(
-                Map.of(ORDERS_IN, KAFKA, "outbox.defaults", "3"),
+                Map.of(ORDERS_IN, KAFKA),
                 Mailer.class,
                 Ordered.class,
                 Shipped.class,
@@ -148,7 +148,7 @@ public class SharedJarTest {
 
     @Test
     void aClassThatLacksASettingIsRefusedEachTimeItIsFired() throws Exception {
-        TestOutbox outbox = start(Map.of(CARDS_OUT, KAFKA, "outbox.defaults", "2"), Scored.class, Barred.class);
+        TestOutbox outbox = start(Map.of(CARDS_OUT, KAFKA), Scored.class, Barred.class);
 
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> fire(outbox, new Scored("1"))).hasMessageContaining(NO_FORMAT);
@@ -193,21 +193,14 @@ public class SharedJarTest {
 
     @ParameterizedTest
     @ValueSource(classes = {DomainEvent.class, Object.class})
-    void aClassThatASupertypeCouldFireIsLoggedOnSet3AndRefusedOnSet4(Class<?> supertype, @TempDir Path folder)
-            throws Exception {
-        try (URLClassLoader war = serviceThatFires(supertype, folder);
-                KitLog log = new KitLog()) {
+    void aClassThatASupertypeCouldFireIsRefused(Class<?> supertype, @TempDir Path folder) throws Exception {
+        try (URLClassLoader war = serviceThatFires(supertype, folder)) {
             Class<?>[] classes = {war.loadClass("Service"), Shipped.class, Scored.class};
-            start(Map.of(CARDS_OUT, KAFKA, "outbox.defaults", "3"), classes);
 
-            assertThat(log.lines("OUTBOX-115"))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("Scored", NO_FORMAT, "outbox.never-fired"),
-                            line -> assertThat(line).contains("Shipped", "of Service", "outgoing.parcels.connector"));
-            container.close();
-            assertThatThrownBy(() -> start(Map.of(CARDS_OUT, KAFKA, "outbox.defaults", "4"), classes))
-                    .hasStackTraceContaining(NO_FORMAT)
-                    .hasStackTraceContaining("'parcels' has no connector");
+            assertThatThrownBy(() -> start(Map.of(CARDS_OUT, KAFKA), classes))
+                    .hasMessageContainingAll("Scored", NO_FORMAT, "outbox.never-fired")
+                    .hasMessageContainingAll(
+                            "Shipped", "of Service", "'parcels' has no connector", "outgoing.parcels.connector");
         }
     }
 
@@ -220,12 +213,8 @@ public class SharedJarTest {
     })
     void eitherAdviceLetsSuchAServiceDeploy(String key, String value, @TempDir Path folder) throws Exception {
         try (URLClassLoader war = serviceThatFires(DomainEvent.class, folder)) {
-            TestOutbox outbox = start(
-                    Map.of(key, value, "outbox.defaults", "4"),
-                    war.loadClass("Service"),
-                    Mailer.class,
-                    Ordered.class,
-                    Shipped.class);
+            TestOutbox outbox =
+                    start(Map.of(key, value), war.loadClass("Service"), Mailer.class, Ordered.class, Shipped.class);
             fire(outbox, new Ordered("1"));
             outbox.relay();
 
@@ -237,11 +226,7 @@ public class SharedJarTest {
     void theOtherClassesOfAConsumedChannelAreAnotherServices(@TempDir Path folder) throws Exception {
         try (URLClassLoader war = serviceThatFires(DomainEvent.class, folder)) {
             TestOutbox outbox = start(
-                    Map.of(ORDERS_IN, KAFKA, "outbox.defaults", "4"),
-                    war.loadClass("Service"),
-                    Mailer.class,
-                    Ordered.class,
-                    Cancelled.class);
+                    Map.of(ORDERS_IN, KAFKA), war.loadClass("Service"), Mailer.class, Ordered.class, Cancelled.class);
             outbox.receive("orders", new Ordered("1"));
 
             assertThat(bean(Mailer.class).received()).containsExactly(new Ordered("1"));
@@ -285,20 +270,9 @@ public class SharedJarTest {
         assertThat(outbox.pending()).isEmpty();
     }
 
-    /** Another application on the same tables may relay it. */
-    @Test
-    void theReleasedDefaultsStillStoreAnEventOfAChannelThatIsOnlyConsumed() throws Exception {
-        TestOutbox outbox = start(
-                Map.of(ORDERS_IN, KAFKA, "outbox.defaults", "2"), Mailer.class, Ordered.class, FiresAnything.class);
-
-        outbox.inTransaction(() -> bean(FiresAnything.class).events.fire(new Ordered("1")));
-
-        assertThat(outbox.committed(Ordered.class)).containsExactly(new Ordered("1"));
-    }
-
     @Test
     void aServerWithoutARelayStoresEveryClass() throws Exception {
-        container.start(deployment(Shipped.class), Map.of("outbox.relay", "off", "outbox.defaults", "3"));
+        container.start(deployment(Shipped.class), Map.of("outbox.relay", "off"));
         UserTransaction transaction = bean(UserTransaction.class);
 
         transaction.begin();

@@ -1,9 +1,8 @@
 package org.eeoutbox.testing.junit;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import java.util.Map;
 import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
@@ -26,31 +25,19 @@ class UnsetVariablesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"outbox.table.schema", "outbox.consumer.timeout", "outbox.inbox.billing.order"})
-    void set4RefusesIt(String key) {
-        assertThatThrownBy(() -> start(Map.of("outbox.defaults", "4", key, "${STAGE}")))
+    void isRefused(String key) {
+        assertThatThrownBy(() -> start(Map.of(key, "${STAGE}")))
                 .hasStackTraceContaining("'" + key + "' refers to ${STAGE}");
-    }
-
-    @Test
-    void theOlderSetsLogItOnce() throws Exception {
-        assertThat(start(Map.of("outbox.defaults", "3", "outbox.table.schema", "${STAGE}")))
-                .singleElement()
-                .asString()
-                .contains("'outbox.table.schema' refers to ${STAGE}");
     }
 
     /** The module's configuration has such a variable for the channel {@code invoices}. */
     @Test
-    void aTestNeedsNoVariableOfAConnector() throws Exception {
-        assertThat(start(Map.of(
-                        "outbox.defaults", "4", "outbox.channels", "invoices", "outbox.table.schema", "${STAGE:}")))
-                .isEmpty();
+    void aTestNeedsNoVariableOfAConnector() {
+        assertThatCode(() -> start(Map.of("outbox.channels", "invoices", "outbox.table.schema", "${STAGE:}")))
+                .doesNotThrowAnyException();
     }
 
-    private List<String> start(Map<String, String> settings) throws Exception {
-        try (KitLog log = new KitLog()) {
-            container.start(Deployment.of(UnsetVariablesTest.class), settings);
-            return log.lines("OUTBOX-115");
-        }
+    private void start(Map<String, String> settings) throws Exception {
+        container.start(Deployment.of(UnsetVariablesTest.class), settings);
     }
 }
