@@ -3,6 +3,7 @@ package org.eeoutbox.simulation;
 import static java.util.Objects.requireNonNull;
 import static org.eeoutbox.simulation.Setting.BATCH_SIZE;
 import static org.eeoutbox.simulation.Setting.CHANNEL_ATTEMPTS;
+import static org.eeoutbox.simulation.Setting.CONCURRENCY;
 import static org.eeoutbox.simulation.Setting.CONSUMERS;
 import static org.eeoutbox.simulation.Setting.ON_FAILURE;
 import static org.eeoutbox.simulation.Setting.ORDER;
@@ -30,7 +31,7 @@ import org.eeoutbox.simulation.Settings.Isolation;
 final class Deployments {
 
     static final int SEEDS_EACH = 3;
-    static final int PER_ROUND = 44;
+    static final int PER_ROUND = 46;
     private static final int FOR_PAIRS = 40;
 
     /** The first round. */
@@ -103,6 +104,9 @@ final class Deployments {
         round.add(forOutages(new Isolation(true, false), List.of(quick, Map.of(SOURCE, "local", TIMEOUT, ""))));
         round.add(forOutages(new Isolation(false, true), List.of(quick, Map.of(SOURCE, "broker", TIMEOUT, ""))));
         round.add(forOutages(anyIsolation(), List.of()));
+        Map<Setting, String> oneCall = Map.of(CONCURRENCY, "1", BATCH_SIZE, "");
+        round.add(forOutages(new Isolation(true, false), List.of(quick, oneCall, RECOMMENDED)));
+        round.add(forOutages(new Isolation(true, false), List.of(quick, oneCall, Map.of(SOURCE, "local"))));
         return round;
     }
 

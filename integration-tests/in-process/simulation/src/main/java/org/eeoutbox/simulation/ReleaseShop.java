@@ -29,20 +29,22 @@ final class ReleaseShop {
     final boolean local;
     private final long seed;
     private final int batchSize;
+    private final boolean callsOverlap;
     private final double failureRate;
     private final List<Event> produced = new ArrayList<>();
     private final Map<String, Long> sequences = new HashMap<>();
     private final Set<String> called = ConcurrentHashMap.newKeySet();
 
-    /** Creates the shop of a seed. */
+    /** Creates the shop of a seed. Of each three rounds of twelve seeds, the second has the default of one call at a time. */
     ReleaseShop(long seed, Site site) {
-        this(seed, site, seed / Deployments.SEEDS_EACH % 2 == 0);
+        this(seed, site, seed / Deployments.SEEDS_EACH % 2 == 0, seed / Deployments.SEEDS_EACH / 4 % 3 != 1);
     }
 
-    ReleaseShop(long seed, Site site, boolean local) {
+    ReleaseShop(long seed, Site site, boolean local, boolean callsOverlap) {
         this.seed = seed;
         this.site = site;
         this.local = local;
+        this.callsOverlap = callsOverlap;
         batchSize = seed / Deployments.SEEDS_EACH % 4 < 2 ? 1 : 10;
         Dice dice = new Dice(seed, "shop");
         failureRate = dice.of(0.0, 0.05);
@@ -72,6 +74,9 @@ final class ReleaseShop {
     Application application(List<Class<?>> own, Map<String, String> settings) {
         Map<String, String> config = new HashMap<>(Settings.COMMON);
         config.putAll(settings);
+        if (callsOverlap) {
+            config.put(Settings.CONSUMER + "concurrency", "4");
+        }
         List<Class<?>> beans = new ArrayList<>(own);
         if (local) {
             config.put("outbox.channels", Settings.CHANNEL);
@@ -154,6 +159,7 @@ final class ReleaseShop {
 
     @Override
     public String toString() {
-        return "source=" + (local ? "local" : "broker") + " batch-size=" + batchSize;
+        return "source=" + (local ? "local" : "broker") + " batch-size=" + batchSize
+                + (callsOverlap ? " concurrency=4" : "");
     }
 }

@@ -21,6 +21,7 @@ enum Setting {
     BILLING_ATTEMPTS("", "1", "4"),
     WORKERS("1", "2"),
     CLAIM_SIZE("3", "1000"),
+    /** {@link Settings#concurrency} turns these into the key's values. */
     CONCURRENCY("", "1", "2", "4"),
     SLOW_AFTER("", "50ms"),
     SPARE_THREADS("", "0", "1"),

@@ -1,7 +1,6 @@
 package org.eeoutbox.simulation;
 
 import static java.util.Objects.requireNonNull;
-import static org.eeoutbox.internal.config.Setting.DEFAULTS;
 
 import java.time.Duration;
 import java.util.EnumMap;
@@ -31,15 +30,8 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
     static final String INCOMING = "mp.messaging.incoming." + CHANNEL + ".";
 
     /** What all applications on the tables agree on. */
-    static final Map<String, String> COMMON = Map.of(
-            "outbox.defaults",
-            DEFAULTS.max(),
-            "outbox.schema",
-            "create",
-            "outbox.shards",
-            Integer.toString(SHARDS),
-            "outbox.retention",
-            "P1D");
+    static final Map<String, String> COMMON =
+            Map.of("outbox.schema", "create", "outbox.shards", Integer.toString(SHARDS), "outbox.retention", "P1D");
 
     /** The settings that are simply the value of a key. */
     private static final Map<Setting, String> KEYS = Map.of(
@@ -49,7 +41,6 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
             Setting.CHANNEL_ATTEMPTS, CONSUMER + "attempts.max",
             Setting.WORKERS, "outbox.relay.workers",
             Setting.CLAIM_SIZE, "outbox.relay.batch-size",
-            Setting.CONCURRENCY, CONSUMER + "concurrency",
             Setting.SLOW_AFTER, CONSUMER + "slow-after",
             Setting.SPARE_THREADS, CONSUMER + "spare-threads",
             Setting.BATCH_SIZE, CONSUMER + "batch-size");
@@ -116,7 +107,7 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
         return !Setting.TIMEOUT.is(chosen, "");
     }
 
-    /** Programs on the first set of defaults retry, and have no timeout. */
+    /** Covers {@code timeout=off}, on the channels that retry. */
     private boolean turnsTimeoutOff() {
         return onFailure() == OnFailure.RETRY && !hasTimeout();
     }
@@ -147,6 +138,20 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
 
     boolean hasBatches() {
         return !Setting.BATCH_SIZE.is(chosen, "");
+    }
+
+    /**
+     * The value of the key, or empty for its default. Any value makes a broker's channel read ahead. Where a channel does so anyway,
+     * the default is the same as 1, so "1" covers the default there, and the empty choice is free for overlapping calls.
+     */
+    String concurrency() {
+        boolean readsAhead = local() || onFailure() == OnFailure.PARK || hasBatches();
+        String choice = value(Setting.CONCURRENCY);
+        return switch (choice) {
+            case "" -> readsAhead ? "4" : "";
+            case "1" -> readsAhead ? "" : "1";
+            default -> choice;
+        };
     }
 
     /** Whether a broker's message is skipped or nacked after its last attempt. */
@@ -211,6 +216,7 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
     Map<String, String> config(Set<Consumer> deployed) {
         Map<String, String> keys = new TreeMap<>(COMMON);
         KEYS.forEach((setting, key) -> keys.put(key, value(setting)));
+        keys.put(CONSUMER + "concurrency", concurrency());
         if (deployed.contains(Consumer.BILLING)) {
             keys.put("outbox.consumer." + CHANNEL + "@billing.attempts.max", value(Setting.BILLING_ATTEMPTS));
         }
@@ -248,7 +254,9 @@ record Settings(Map<Setting, String> chosen, Isolation isolation) {
 
     @Override
     public String toString() {
-        return chosen.entrySet().stream()
+        Map<Setting, String> shown = new EnumMap<>(chosen);
+        shown.put(Setting.CONCURRENCY, concurrency());
+        return shown.entrySet().stream()
                         .filter(each ->
                                 !each.getValue().isEmpty() && !each.getValue().equals("no"))
                         .map(each ->

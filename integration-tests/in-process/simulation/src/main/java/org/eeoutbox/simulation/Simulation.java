@@ -110,7 +110,7 @@ public final class Simulation implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         if (blocks().isEmpty()) {
-            System.err.println("None of these seeds is made for outages. The last 12 of every "
+            System.err.println("None of these seeds is made for outages. The last 18 of every "
                     + Deployments.DEFAULT_SEEDS + " are, so raise --seeds or omit --outages.");
             return CommandLine.ExitCode.USAGE;
         }

@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,6 @@ import org.eeoutbox.Idempotent;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.simulation.host.Databases;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.FlowAdapters;
@@ -39,6 +39,8 @@ class BrokerRoundTripsIT {
     private static final Databases POSTGRESQL = new Databases(Databases.Product.POSTGRESQL);
 
     private static final int THREADS = 4;
+    private static final Map<String, String> SEVERAL_THREADS =
+            Map.of(Settings.CONSUMER + "concurrency", Integer.toString(THREADS));
     private static final DriverCalls CALLS = new DriverCalls(BrokerRoundTripsIT::isDelivering);
     private static final Semaphore GATE = new Semaphore(0);
     private static final List<String> CALLED = new CopyOnWriteArrayList<>();
@@ -73,7 +75,8 @@ class BrokerRoundTripsIT {
     }
 
     @Test
-    void aLoneMessageTakesALookupTheInboxAndItsOwnStatement() {
+    void aLoneMessageTakesALookupTheInboxAndItsOwnStatement() throws SQLException {
+        deploy(Map.of());
         send("a", "first");
         awaitAcks();
 
@@ -85,7 +88,8 @@ class BrokerRoundTripsIT {
     }
 
     @Test
-    void aSuccessorThatWasReadAheadWaitsForItsFailedPredecessor() {
+    void aSuccessorThatWasReadAheadWaitsForItsFailedPredecessor() throws SQLException {
+        deploy(SEVERAL_THREADS);
         tick = Duration.ofMillis(20);
         readAhead(() -> {
             send("a", "poison");
@@ -97,7 +101,8 @@ class BrokerRoundTripsIT {
     }
 
     @Test
-    void aSuccessorThatWasReadAheadWaitsForAnEventThatWasParkedEarlier() {
+    void aSuccessorThatWasReadAheadWaitsForAnEventThatWasParkedEarlier() throws SQLException {
+        deploy(SEVERAL_THREADS);
         tick = Duration.ofMillis(20);
         send("a", "poison");
         awaitAcks();
@@ -168,15 +173,13 @@ class BrokerRoundTripsIT {
     }
 
     /** The consumers' clock advances only by the tick, so that no call becomes slow. */
-    @BeforeEach
-    void deploy() throws SQLException {
+    private void deploy(Map<String, String> settings) throws SQLException {
         CALLED.clear();
+        Map<String, String> config = new HashMap<>(settings);
+        config.put(Settings.INCOMING + "connector", "smallrye-kafka");
+        config.put(Settings.INCOMING + "group.id", "shop");
         server = new RecordedNode(
-                POSTGRESQL.create(CALLS::through),
-                Map.of(Settings.INCOMING + "connector", "smallrye-kafka", Settings.INCOMING + "group.id", "shop"),
-                List.of(Billing.class),
-                System::nanoTime,
-                clock::get);
+                POSTGRESQL.create(CALLS::through), config, List.of(Billing.class), System::nanoTime, clock::get);
         server.node.delivery().orElseThrow().subscribe("orders", FlowAdapters.toPublisher(topic), message -> null);
         server.node.startConsumers();
         eventually(topic::hasSubscribers);

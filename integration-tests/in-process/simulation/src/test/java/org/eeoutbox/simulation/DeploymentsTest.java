@@ -52,6 +52,26 @@ class DeploymentsTest {
     }
 
     @Test
+    void mostSeedsLetCallsOverlapAndEachKindOfChannelAlsoHasTheDefault() {
+        List<Settings> all = LongStream.range(0, Deployments.DEFAULT_SEEDS)
+                .mapToObj(Deployments::of)
+                .toList();
+
+        assertThat(all)
+                .filteredOn(each -> Set.of("2", "4").contains(concurrencyKey(each)))
+                .hasSizeGreaterThan(all.size() / 2);
+        assertThat(all)
+                .filteredOn(each -> concurrencyKey(each).isEmpty())
+                .map(each -> (each.local() ? "local" : "broker")
+                        + (each.onFailure() == Settings.OnFailure.PARK ? " parking" : ""))
+                .contains("local parking", "local", "broker parking", "broker");
+    }
+
+    private static String concurrencyKey(Settings settings) {
+        return settings.config(settings.consumers()).getOrDefault(Settings.CONSUMER + "concurrency", "");
+    }
+
+    @Test
     void theRecommendedSetUpIsTheMostFrequent() {
         Map<List<String>, Long> counts = defaults.stream()
                 .collect(Collectors.groupingBy(

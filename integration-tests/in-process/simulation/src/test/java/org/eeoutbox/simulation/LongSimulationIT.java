@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LongSimulationIT {
 
     @ParameterizedTest
-    @CsvSource({"H2, 132, 528", "POSTGRESQL, 660, 132", "MYSQL, 792, 132"})
+    @CsvSource({"H2, 138, 552", "POSTGRESQL, 690, 138", "MYSQL, 828, 138"})
     void consumingKeepsItsPromises(Product db, long from, int seeds) throws Exception {
         assertThat(SimulationIT.failures(db, from, seeds)).isEmpty();
     }

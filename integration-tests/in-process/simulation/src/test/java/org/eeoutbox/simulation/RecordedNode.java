@@ -1,7 +1,6 @@
 package org.eeoutbox.simulation;
 
 import static org.awaitility.Awaitility.await;
-import static org.eeoutbox.internal.config.Setting.DEFAULTS;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,7 +18,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.simulation.host.Application;
 import org.eeoutbox.simulation.host.Database;
 
-/** A node on the newest defaults, without heartbeats, whose calls to the database are recorded. Its consumers write to the table {@code effect}. */
+/** A node without heartbeats, whose calls to the database are recorded. Its consumers write to the table {@code effect}. */
 final class RecordedNode implements AutoCloseable {
 
     /** On a server the heartbeats renew the list of nodes. */
@@ -42,7 +41,6 @@ final class RecordedNode implements AutoCloseable {
             Sql.verbatim(connection).execute("CREATE TABLE effect (name text)");
         }
         Map<String, String> config = new HashMap<>(settings);
-        config.put("outbox.defaults", DEFAULTS.max());
         config.put("outbox.schema", "create");
         config.put("outbox.shards", Integer.toString(Settings.SHARDS));
         application = new Application(database, config, beans);

@@ -69,7 +69,7 @@ final class ReleaseTrial {
 
     private ReleaseTrial(SmallRelease release, Site site) {
         this.release = release;
-        this.shop = new ReleaseShop(0, site, release.transport() == Transport.LOCAL);
+        this.shop = new ReleaseShop(0, site, release.transport() == Transport.LOCAL, release.callsOverlap());
         this.cluster = new ReleaseCluster(shop);
         this.mended = new AtomicBoolean(release.calls() == Calls.SUCCEEDING);
     }

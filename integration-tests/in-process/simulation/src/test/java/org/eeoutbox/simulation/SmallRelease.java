@@ -151,6 +151,11 @@ record SmallRelease(
         return List.of(change, part, inbox, transport, sources);
     }
 
+    /** Half of the deployments make four calls at once, and the others have the default. Every pair of values occurs in both halves. */
+    boolean callsOverlap() {
+        return (change.ordinal() + part.ordinal() + inbox.ordinal() + transport.ordinal() + sources.ordinal()) % 2 == 0;
+    }
+
     @Override
     public String toString() {
         return values().stream()

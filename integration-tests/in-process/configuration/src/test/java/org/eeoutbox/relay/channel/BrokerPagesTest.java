@@ -85,7 +85,7 @@ class BrokerPagesTest {
     private static DeploymentFacts facts(String settings, List<String> consumed, MessagingSupport support)
             throws IOException {
         Properties properties = new Properties();
-        properties.load(new StringReader("outbox.defaults=5\n" + settings));
+        properties.load(new StringReader(settings));
         Map<String, String> values = new HashMap<>();
         properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
         return MessagingKeysTest.facts(MessagingKeysTest.config(values), consumed, Map.of(), support);

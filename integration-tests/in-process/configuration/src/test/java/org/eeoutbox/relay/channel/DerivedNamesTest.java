@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NullMarked
 class DerivedNamesTest {
     private static final String IN = "mp.messaging.incoming.orders.";
+    private static final String DERIVED_NAMES = "outbox.messaging.derived-names";
     private static final Set<String> CONNECTORS = Set.of("outbox-kafka", "outbox-rabbitmq", "outbox-jms");
 
     /** Only supplies the annotated types. */
@@ -62,8 +63,15 @@ class DerivedNamesTest {
         "outbox-jms, destination-type, topic, subscription"
     })
     void theLoggedLineKeepsTheNameWhenAConsumerIsAdded(String connector, String key, String value, String attribute) {
-        Map<String, String> settings =
-                new HashMap<>(Map.of(IN + "connector", connector, IN + key, value, "outbox.messaging.strict", "true"));
+        Map<String, String> settings = new HashMap<>(Map.of(
+                IN + "connector",
+                connector,
+                IN + key,
+                value,
+                "outbox.messaging.strict",
+                "true",
+                DERIVED_NAMES,
+                "true"));
         String line = " " + IN + attribute + "=";
         assertThat(advice(settings, Billing.class))
                 .singleElement()
@@ -80,7 +88,7 @@ class DerivedNamesTest {
                 .startsWith("WARNING")
                 .contains(line);
 
-        settings.put("outbox.defaults", "2");
+        settings.remove(DERIVED_NAMES);
         assertThatThrownBy(() -> plan(settings, Billing.class))
                 .hasMessageContaining("\n" + line.strip() + "billing.orders\n");
 
@@ -99,7 +107,7 @@ class DerivedNamesTest {
 
     @Test
     void aJmsQueueHasNoSubscriptionToPin() {
-        assertThat(advice(Map.of(IN + "connector", "outbox-jms", "outbox.defaults", "2"), Billing.class))
+        assertThat(advice(Map.of(IN + "connector", "outbox-jms"), Billing.class))
                 .isEmpty();
     }
 

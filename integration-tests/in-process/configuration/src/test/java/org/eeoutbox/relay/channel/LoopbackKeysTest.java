@@ -24,7 +24,7 @@ class LoopbackKeysTest {
 
     @Test
     void jmsInheritsTheConnectionButNoSettingForSending() {
-        assertThat(loopback(JMS + " outbox.defaults=3 out.orders.send-timeout=5s out.orders.transaction-timeout=5s"))
+        assertThat(loopback(JMS + " out.orders.send-timeout=5s out.orders.transaction-timeout=5s"))
                 .containsAllEntriesOf(Map.of(
                         "connector", "outbox-jms",
                         "initial-context-factory", "Naming",
@@ -53,7 +53,7 @@ class LoopbackKeysTest {
 
     @Test
     void aTopicNeedsOnlyItsSubscription() {
-        String topic = JMS + " outbox.defaults=3 out.orders.destination-type=topic";
+        String topic = JMS + " out.orders.destination-type=topic";
 
         assertThatThrownBy(() -> loopback(topic))
                 .hasMessageContaining("\nmp.messaging.incoming.orders-loopback.subscription=");
@@ -63,7 +63,7 @@ class LoopbackKeysTest {
 
     @Test
     void theDefaultExchangeNeedsOnlyTheQueue() {
-        assertThat(loopback(DEFAULT_EXCHANGE + " outbox.defaults=3 in.orders-loopback.queue.name=orders"))
+        assertThat(loopback(DEFAULT_EXCHANGE + " in.orders-loopback.queue.name=orders"))
                 .containsEntry("virtual-host", "shop")
                 .containsEntry("exchange.name", "amq.default")
                 .containsEntry("queue.name", "orders");
@@ -78,7 +78,7 @@ class LoopbackKeysTest {
                 .contains("Configure the channel 'mp.messaging.incoming.orders-loopback.*'");
     }
 
-    /** Applications of release 8 rely on the defaults of the keys that they omit. */
+    /** Such a channel relies on the defaults of the keys that it omits. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -97,8 +97,7 @@ class LoopbackKeysTest {
     @ParameterizedTest
     @ValueSource(strings = {JMS + " out.orders.destination-type=topic", DEFAULT_EXCHANGE})
     void aDisabledLoopbackInheritsNothing(String settings) {
-        assertThat(loopback(settings + " outbox.defaults=2 in.orders-loopback.enabled=false"))
-                .containsOnlyKeys("enabled");
+        assertThat(loopback(settings + " in.orders-loopback.enabled=false")).containsOnlyKeys("enabled");
     }
 
     private static Map<String, String> loopback(String settings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.relay.channel.MessagingKeysTest.WAR;
 
 import java.util.List;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.eeoutbox.OutboxConfigurationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that set 4 or 5 refuses, and that the older sets deploy with one warning. The notation is that of {@link MessagingKeysTest}. */
+/** Keys that are probably mistakes, and fail the start. The notation is that of {@link MessagingKeysTest}. */
 @Tag("guard")
 class MistakenKeysTest {
 
@@ -82,14 +83,8 @@ class MistakenKeysTest {
                 "${name} name=${STAGE.orders",
                 "orders${"
             })
-    void onlySet5RefusesAReferenceThatIsNotClosed(String topic) {
-        String settings = KAFKA + "STAGE=test out.orders.topic=" + topic;
-
-        assertThat(warnings(4, settings))
-                .singleElement()
-                .asString()
-                .contains("OUTBOX-115", "outgoing.orders.topic", "closing '}'");
-        assertThatThrownBy(() -> warnings(5, settings)).hasMessageContainingAll("outgoing.orders.topic", "closing '}'");
+    void aReferenceThatIsNotClosedIsReported(String topic) {
+        assertMistake(KAFKA + "STAGE=test out.orders.topic=" + topic, "outgoing.orders.topic", "closing '}'");
     }
 
     @Test
@@ -101,17 +96,13 @@ class MistakenKeysTest {
     void aPasswordThatOpensAReferenceIsNotQuotedAndCanBeEscaped() {
         String password = KAFKA + "out.orders.ssl.key.password=";
 
-        assertThat(warnings(4, password + "a${S3CRET"))
-                .singleElement()
-                .asString()
-                .contains("backslash")
-                .doesNotContain("S3CRET");
+        assertMistake(password + "a${S3CRET", "backslash").hasMessageNotContaining("S3CRET");
         assertSilent(password + "a\\${S3CRET");
     }
 
     @Test
     void theVariableIsNamedEvenIfItsKeyIsRequired() {
-        DeploymentFacts facts = facts(4, "outbox.channels=orders,parcels out.parcels.connector=${X}");
+        DeploymentFacts facts = facts("outbox.channels=orders,parcels out.parcels.connector=${X}");
         DeploymentPlan plan = new ChannelPlanner(facts).plan();
 
         assertThat(plan.problems()).isNotEmpty();
@@ -121,19 +112,15 @@ class MistakenKeysTest {
 
     @Test
     void aPasswordThatLooksLikeAReferenceIsNotQuoted() {
-        assertThat(warnings(3, KAFKA + "out.orders.ssl.key.password=a${s3Cret}z"))
-                .singleElement()
-                .asString()
-                .contains("ssl.key.password")
-                .doesNotContain("s3Cret");
+        assertMistake(KAFKA + "out.orders.ssl.key.password=a${s3Cret}z", "ssl.key.password")
+                .hasMessageNotContaining("s3Cret");
     }
 
     @Test
     void aQueuesLoopbackHasToNameItsDestination() {
         String meant = "mp.messaging.incoming.orders-loopback.destination=jms/orders";
         String topic = "mp.messaging.outgoing.orders.destination-type=topic";
-        assertMistake(JMS.strip(), "each gets only a part", meant, topic);
-        assertThat(warnings(3, JMS.strip())).singleElement().asString().contains("fire a second event");
+        assertMistake(JMS.strip(), "each gets only a part", meant, topic, "fire a second event");
 
         assertSilent(JMS + meant);
         assertSilent(JMS + "MP_MESSAGING_INCOMING_ORDERS_LOOPBACK_DESTINATION=jms/orders");
@@ -147,7 +134,7 @@ class MistakenKeysTest {
     void turningHostVerificationOffIsLoggedOnce() {
         String tls = KAFKA + "all.outbox-kafka.security.protocol=SSL ";
 
-        assertThat(warnings(4, tls + NO_HOST_CHECK))
+        assertThat(warnings(tls + NO_HOST_CHECK))
                 .singleElement()
                 .asString()
                 .contains("WARNING OUTBOX-344", "outgoing.orders.", "incoming.orders-loopback.");
@@ -156,33 +143,26 @@ class MistakenKeysTest {
         assertSilent(KAFKA + "all.outbox-kafka.security.protocol=PLAINTEXT " + NO_HOST_CHECK);
     }
 
-    private static void assertMistake(String settings, String... texts) {
-        for (int set = 1; set <= 3; set++) {
-            assertThat(warnings(set, settings))
-                    .singleElement()
-                    .asString()
-                    .startsWith("WARNING OUTBOX-115")
-                    .contains(texts);
-        }
-        assertThatThrownBy(() -> warnings(4, settings))
+    private static AbstractThrowableAssert<?, ?> assertMistake(String settings, String... texts) {
+        return assertThatThrownBy(() -> warnings(settings))
                 .isInstanceOf(OutboxConfigurationException.class)
+                .hasMessageNotContaining(" problems:")
                 .hasMessageContainingAll(texts);
     }
 
     private static void assertSilent(String settings) {
-        assertThat(warnings(4, settings)).as(settings).isEmpty();
-        assertThat(warnings(5, settings)).as(settings).isEmpty();
+        assertThat(warnings(settings)).as(settings).isEmpty();
     }
 
-    private static List<String> warnings(int set, String settings) {
-        DeploymentFacts facts = facts(set, settings);
+    private static List<String> warnings(String settings) {
+        DeploymentFacts facts = facts(settings);
         return PlanLog.of(() -> {
             new KeyChecks(facts).reportMistakes(new ChannelPlanner(facts).plan(), true);
             MessagingKeysTest.ignored(facts);
         });
     }
 
-    private static DeploymentFacts facts(int set, String settings) {
-        return MessagingKeysTest.facts("orders", "outbox.defaults=" + set + " " + settings, WAR);
+    private static DeploymentFacts facts(String settings) {
+        return MessagingKeysTest.facts("orders", settings, WAR);
     }
 }

@@ -1,6 +1,6 @@
 package org.eeoutbox.relay.channel;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.inject.se.SeContainer;
@@ -30,8 +30,6 @@ class SharedGroupsTest {
             .initialize();
 
     private final Map<String, String> settings = new HashMap<>(Map.of(
-            "outbox.defaults",
-            "5",
             "mp.messaging.connector.outbox-kafka.bootstrap.servers",
             "kafka:9092",
             "mp.messaging.connector.outbox-kafka.group.id",
@@ -56,18 +54,10 @@ class SharedGroupsTest {
     }
 
     @Test
-    void setFiveRefusesIt() {
+    void itIsRefused() {
         assertThatThrownBy(this::deploy)
                 .hasMessageContainingAll(
                         "'audit' and 'orders'", "topic 'orders'", "group 'shop'", IN + "orders.group.id");
-    }
-
-    @Test
-    void setFourWarns() {
-        settings.put("outbox.defaults", "4");
-
-        assertThat(PlanLog.of(this::deploy))
-                .anyMatch(line -> line.contains("OUTBOX-115 The channels 'audit' and 'orders'"));
     }
 
     @ParameterizedTest
@@ -75,7 +65,7 @@ class SharedGroupsTest {
     void channelsThatDoNotCompeteAreAccepted(String attribute, String value) {
         settings.put(IN + "orders." + attribute, value);
 
-        assertThat(PlanLog.of(this::deploy)).noneMatch(line -> line.contains("OUTBOX-115"));
+        assertThatCode(this::deploy).doesNotThrowAnyException();
     }
 
     private void deploy() {

@@ -44,9 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The view of an aggregate agrees with the effects of real consumers. */
-@OutboxTest(
-        beans = Incident.class,
-        config = {"outbox.consumer.orders.on-failure=park", "outbox.consumer.payments.on-failure=park"})
+@OutboxTest(beans = Incident.class, config = "outbox.consumer.returns.on-failure=retry")
 @Tag("full")
 class AggregateViewTest {
 
@@ -68,7 +66,7 @@ class AggregateViewTest {
     @BeforeEach
     void prepare() {
         Incident.reset();
-        outbox.enableParking();
+
         inspection = beans.select(OperationsDatabase.class).get().inspectAs("viewer");
         operations = outbox.operations();
     }
@@ -294,7 +292,6 @@ class AggregateViewTest {
         attributes.putAll(Map.of("aggregatetype", "order", "subject", order, "sequence", Integer.toString(sequence)));
         byte[] payload = ("{\"item\":\"" + item + "\"}").getBytes(UTF_8);
         consumers.fromBroker("payments", new Envelope(EventMetadata.of(attributes, Map.of()), payload));
-        consumers.report();
     }
 
     private void relay(int times) {

@@ -55,9 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.batched.slow-after=1h",
             "outbox.consumer.batched.timeout=1h",
             "outbox.consumer.shipments.batch-size=5",
-            "outbox.consumer.shipments.concurrency=1",
             "outbox.consumer.shipments.slow-after=1h",
-            "outbox.consumer.bookings.on-failure=quarantine"
+            "outbox.consumer.shipments.on-failure=retry"
         })
 @Tag("smoke")
 @Tag("guard")

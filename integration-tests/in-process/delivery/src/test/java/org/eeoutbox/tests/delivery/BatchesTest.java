@@ -50,7 +50,6 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.on-failure=skip",
             "outbox.consumer.payments.slow-after=1h",
             "outbox.consumer.parking.batch-size=5",
-            "outbox.consumer.parking.on-failure=quarantine",
             "outbox.consumer.parking.slow-after=1h",
             "outbox.inbox.parking.order=reject",
             "outbox.consumer.slow.batch-size=5",
@@ -64,9 +63,8 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.mixed.on-failure=skip",
             "outbox.consumer.mixed.slow-after=1h",
             "outbox.consumer.orders.batch-size=5",
-            "outbox.consumer.orders.on-failure=quarantine",
             "outbox.consumer.orders.slow-after=1h",
-            "outbox.consumer.bookings.on-failure=quarantine"
+            "outbox.consumer.slow.timeout=1h"
         })
 @Tag("smoke")
 @Tag("guard")

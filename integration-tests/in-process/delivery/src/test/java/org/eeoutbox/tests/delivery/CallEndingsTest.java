@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.ConsumedEvent;
@@ -78,6 +79,16 @@ public class CallEndingsTest {
             UserTransaction user;
 
             public CompletionStage<Void> play(Message<String> message) throws Exception {
+                return play(message, () -> CompletableFuture.completedStage(null));
+            }
+
+            /** For a method without the inbox, which has to ack its message. The ack precedes a commit that fails. */
+            public CompletionStage<Void> playAndAck(Message<String> message) throws Exception {
+                return play(message, message::ack);
+            }
+
+            private CompletionStage<Void> play(Message<String> message, Supplier<CompletionStage<Void>> finish)
+                    throws Exception {
                 Ending now = CALLS.getAndIncrement() == 0 ? ending : Ending.RETURNS;
                 if (now.name().startsWith("LEAVES")) {
                     user.begin();
@@ -106,7 +117,7 @@ public class CallEndingsTest {
                     }
                     default -> {}
                 }
-                return CompletableFuture.completedStage(null);
+                return finish.get();
             }
         }
 
@@ -130,13 +141,13 @@ public class CallEndingsTest {
             @Incoming("calls")
             public void plainMessageVoid(@ConsumedEvent(type = "plainMessageVoid") Message<String> message)
                     throws Exception {
-                script.play(message);
+                script.playAndAck(message);
             }
 
             @Incoming("calls")
             public CompletionStage<Void> plainMessageStage(
                     @ConsumedEvent(type = "plainMessageStage") Message<String> message) throws Exception {
-                return script.play(message);
+                return script.playAndAck(message);
             }
 
             @Incoming("calls")
@@ -157,13 +168,44 @@ public class CallEndingsTest {
             @Transactional
             public void transactionalMessageVoid(
                     @ConsumedEvent(type = "transactionalMessageVoid") Message<String> message) throws Exception {
-                script.play(message);
+                script.playAndAck(message);
             }
 
             @Incoming("calls")
             @Transactional
             public CompletionStage<Void> transactionalMessageStage(
                     @ConsumedEvent(type = "transactionalMessageStage") Message<String> message) throws Exception {
+                return script.playAndAck(message);
+            }
+
+            @Incoming("calls")
+            @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
+            public void plainAutoAckMessageVoid(
+                    @ConsumedEvent(type = "plainAutoAckMessageVoid") Message<String> message) throws Exception {
+                script.play(message);
+            }
+
+            @Incoming("calls")
+            @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
+            public CompletionStage<Void> plainAutoAckMessageStage(
+                    @ConsumedEvent(type = "plainAutoAckMessageStage") Message<String> message) throws Exception {
+                return script.play(message);
+            }
+
+            @Incoming("calls")
+            @Transactional
+            @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
+            public void transactionalAutoAckMessageVoid(
+                    @ConsumedEvent(type = "transactionalAutoAckMessageVoid") Message<String> message) throws Exception {
+                script.play(message);
+            }
+
+            @Incoming("calls")
+            @Transactional
+            @Acknowledgment(Acknowledgment.Strategy.POST_PROCESSING)
+            public CompletionStage<Void> transactionalAutoAckMessageStage(
+                    @ConsumedEvent(type = "transactionalAutoAckMessageStage") Message<String> message)
+                    throws Exception {
                 return script.play(message);
             }
 
@@ -241,7 +283,7 @@ public class CallEndingsTest {
 
             @Incoming("calls")
             public void plain(@ConsumedEvent(type = "ejbMessageVoid") Message<String> message) throws Exception {
-                script.play(message);
+                script.playAndAck(message);
             }
 
             @Incoming("calls")
@@ -286,7 +328,13 @@ public class CallEndingsTest {
                 Stream.of("plain", "transactional", "inbox", "transactionalInbox")
                         .flatMap(kind -> Stream.of("PayloadVoid", "PayloadStage", "MessageVoid", "MessageStage")
                                 .map(kind::concat)),
-                Stream.of("ejbMessageVoid", "ejbInboxMessageVoid"));
+                Stream.of(
+                        "plainAutoAckMessageVoid",
+                        "plainAutoAckMessageStage",
+                        "transactionalAutoAckMessageVoid",
+                        "transactionalAutoAckMessageStage",
+                        "ejbMessageVoid",
+                        "ejbInboxMessageVoid"));
     }
 
     static boolean canEnd(String signature, Ending ending) {

@@ -28,9 +28,8 @@ import org.junit.jupiter.api.Test;
             SickConsumers.CHANNELS,
             "outbox.attempts.max=2",
             "outbox.attempts.min-delay=1h",
-            "outbox.consumer.on-failure=park",
             "outbox.consumer.slow-after=1d",
-            "outbox.consumer.circuit-breaker=true"
+            "outbox.consumer.timeout=off"
         })
 @Tag("smoke")
 class ConsumerOutageTest extends SickConsumerCase {

@@ -38,11 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
         config = {
             SickConsumers.CHANNELS,
             "outbox.attempts.max=1000",
-            "outbox.consumer.on-failure=park",
             "outbox.consumer.timeout=1h",
             "outbox.consumer.slow-after=5min",
             "outbox.consumer.returns.batch-size=10",
-            "outbox.consumer.refunds@billing.park-slower-than=1s"
+            "outbox.consumer.refunds@billing.park-slower-than=1s",
+            "outbox.consumer.orders.concurrency=2"
         })
 @Tag("smoke")
 class DiversionTest extends SickConsumerCase {
@@ -51,6 +51,10 @@ class DiversionTest extends SickConsumerCase {
 
     private Nodes.Node node;
     private List<String> acked;
+
+    private static int concurrency(String channel) {
+        return channel.equals("orders") ? 2 : 1;
+    }
 
     /** Two events of each aggregate. */
     private void send(String channel, List<String> aggregates) {
@@ -90,7 +94,7 @@ class DiversionTest extends SickConsumerCase {
         send(channel, MANY);
 
         awaitShipped(events(MANY, 2));
-        assertThat(RUNNING.get()).as("calls at once").isLessThanOrEqualTo(channel.equals("payments") ? 1 : 2);
+        assertThat(RUNNING.get()).as("calls at once").isLessThanOrEqualTo(concurrency(channel));
         assertThat(billed()).isEmpty();
         assertThat(log("OUTBOX-373"))
                 .singleElement()
@@ -107,7 +111,7 @@ class DiversionTest extends SickConsumerCase {
         node = nodes.start();
         SickConsumers.service = (event, metadata) -> answer.acquireUninterruptibly();
         send(channel, MANY);
-        eventually().until(() -> RUNNING.get() == (channel.equals("payments") ? 1 : 2));
+        eventually().until(() -> RUNNING.get() == (concurrency(channel)));
 
         nodes.advance(Duration.ofMinutes(5));
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("smoke")
 @OutboxTest(
         beans = SickConsumers.class,
-        config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.consumer.slow-after=5min"})
+        config = {SickConsumers.CHANNELS, "outbox.consumer.slow-after=5min", "outbox.consumer.timeout=1h"})
 @Tag("guard")
 class DivertedOrderTest extends SickConsumerCase {
 

@@ -21,9 +21,8 @@ import org.junit.jupiter.api.Test;
         config = {
             SickConsumers.CHANNELS,
             "outbox.attempts.min-delay=1h",
-            "outbox.consumer.on-failure=park",
             "outbox.consumer.slow-after=5min",
-            "outbox.consumer.circuit-breaker=true"
+            "outbox.consumer.timeout=off"
         })
 @Tag("smoke")
 class DivertedOutageTest extends SickConsumerCase {

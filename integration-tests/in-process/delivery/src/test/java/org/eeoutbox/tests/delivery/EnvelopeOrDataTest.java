@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "outbox.attempts.max=1",
             "mp.messaging.incoming.records.connector=smallrye-kafka",
             "outbox.consumer.records.id-header=id",
-            "outbox.consumer.records.type-header=type",
-            "outbox.consumer.records.on-failure=park"
+            "outbox.consumer.records.type-header=type"
         })
 @Tag("full")
 public class EnvelopeOrDataTest {

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.orders.connector=smallrye-kafka",
             "outbox.consumer.orders.id-header=id",
             "outbox.consumer.orders.type-header=__TypeId__",
-            "outbox.consumer.orders.on-failure=park",
             "outbox.consumer.orders.batch-size=10",
             "mp.messaging.incoming.plain.connector=smallrye-kafka",
             "mp.messaging.incoming.off.connector=smallrye-kafka",

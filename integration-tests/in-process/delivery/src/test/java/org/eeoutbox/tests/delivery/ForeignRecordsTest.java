@@ -51,7 +51,6 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.orders.connector=smallrye-kafka",
             "outbox.consumer.orders.id-header=id",
             "outbox.consumer.orders.type-header=eventType",
-            "outbox.consumer.orders.on-failure=park",
             "outbox.consumer.orders.batch-size=10"
         })
 @Tag("smoke")

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("smoke")
 @OutboxTest(
         beans = SickConsumers.class,
-        config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.consumer.slow-after=5min"})
+        config = {SickConsumers.CHANNELS, "outbox.consumer.slow-after=5min", "outbox.consumer.timeout=off"})
 class HangingCallOperationsTest extends SickConsumerCase {
 
     private static final Intent WHY = Intent.because("It hangs.");

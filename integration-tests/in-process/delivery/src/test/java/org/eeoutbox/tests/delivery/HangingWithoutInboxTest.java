@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("smoke")
 @OutboxTest(
         beans = HangingWithoutInboxTest.App.class,
-        config = {"outbox.channels=orders", "outbox.consumer.on-failure=park", "outbox.consumer.slow-after=5min"})
+        config = {"outbox.channels=orders", "outbox.consumer.slow-after=5min", "outbox.consumer.timeout=1h"})
 public class HangingWithoutInboxTest extends SickConsumerCase {
 
     public static class App {

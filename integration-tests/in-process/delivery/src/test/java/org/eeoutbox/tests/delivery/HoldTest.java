@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which events may pass their aggregate's parked copies. No relay runs, so the copies stay where they are. */
-@OutboxTest(
-        beans = HoldTest.App.class,
-        config = {"outbox.consumer.on-failure=park", "outbox.inbox.strict.order=reject"})
+@OutboxTest(beans = HoldTest.App.class, config = "outbox.inbox.strict.order=reject")
 @Tag("smoke")
 public class HoldTest {
 

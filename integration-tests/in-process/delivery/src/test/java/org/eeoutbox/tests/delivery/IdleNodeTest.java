@@ -25,36 +25,33 @@ import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.tests.delivery.ReleasedCatchUpTest.App;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** The rows in which a node shows itself to older nodes and tools, and what they cost in an idle minute, on each schema. */
+/** The rows in which a node shows itself to other nodes and tools, and what they cost in an idle minute. */
 @Tag("smoke")
 public class IdleNodeTest implements Host {
 
     private static final Pattern TABLE =
             Pattern.compile("outbox_(node_consumer|node|report|consumer|subscription|rollout|served)\\b");
 
-    /** A query, its rows, and the schema version that has its table. */
-    private record Rows(int since, String columns, String table, List<String> expected) {
-        Rows(int since, String columns, String table, String... expected) {
-            this(since, columns, table, List.of(expected));
+    /** A query and its rows. */
+    private record Rows(String columns, String table, List<String> expected) {
+        Rows(String columns, String table, String... expected) {
+            this(columns, table, List.of(expected));
         }
     }
 
     private static final List<Rows> ROWS = List.of(
-            new Rows(6, "channel, consumer, idempotent", "consumer", "orders audit TRUE", "orders billing TRUE"),
-            new Rows(7, "consumer, types", "consumer", "audit changed", "billing changed"),
+            new Rows("channel, consumer, idempotent", "consumer", "orders audit TRUE", "orders billing TRUE"),
+            new Rows("consumer, types", "consumer", "audit changed", "billing changed"),
             new Rows(
-                    7,
                     "channel, consumer, is_local, parks",
                     "subscription",
                     "orders audit TRUE TRUE",
                     "orders billing TRUE TRUE"),
-            new Rows(8, "consumers, ''", "node", "orders "),
-            new Rows(8, "channel, ''", "served", "orders ", "orders@audit ", "orders@billing "),
+            new Rows("consumers, ''", "node", "orders "),
+            new Rows("channel, ''", "served", "orders ", "orders@audit ", "orders@billing "),
             new Rows(
-                    8,
                     "channel, consumer, type, remedy",
                     "rollout",
                     "orders audit changed CATCH_UP",
@@ -62,50 +59,37 @@ public class IdleNodeTest implements Host {
                     "orders@audit audit * CATCH_UP",
                     "orders@billing billing * CATCH_UP"),
             new Rows(
-                    9,
                     "channel, consumer, destination, reception, stopped",
                     "report",
                     "orders  local FALSE",
                     "orders audit local FALSE",
                     "orders billing local FALSE"),
             new Rows(
-                    10,
                     "application, channel, reader_group, shares_copies, consumer, idempotent, rejects_gaps, types",
                     "node_consumer",
                     "/shop orders local TRUE audit TRUE FALSE changed/",
                     "/shop orders local TRUE billing TRUE FALSE changed/"));
 
-    /** By schema version. */
-    private static final Map<Integer, String> STATEMENTS = Map.of(
-            6, "{}",
-            7, "{SELECT subscription=60}",
-            8, "{SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE served=1}",
-            9,
-                    "{SELECT report=4, SELECT rollout=3, SELECT served=1, SELECT subscription=60, UPDATE node=4, UPDATE report=4, UPDATE served=1}",
-            10,
-                    "{SELECT node+node_consumer+subscription=60, SELECT report=4, SELECT rollout=3, SELECT served=1, UPDATE node=4, UPDATE report=4, UPDATE served=1}");
-
-    private static int version;
+    private static final String STATEMENTS =
+            "{SELECT node+node_consumer+subscription=60, SELECT report=4, SELECT rollout=3, SELECT served=1, UPDATE node=4, UPDATE report=4, UPDATE served=1}";
 
     @ApplicationScoped
     public static class Tables {
         void create(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object start)
                 throws IOException, NamingException, SQLException {
-            ReleasedTables.restore(version);
+            ReleasedTables.restore(ReleasedTables.NEWEST_VERSION);
         }
     }
 
     private final AtomicLong clock = new AtomicLong();
 
-    @ParameterizedTest
-    @ValueSource(ints = {6, 7, 8, 9, 10})
-    void rowsAndStatements(int schemaVersion) throws Exception {
-        version = schemaVersion;
+    @Test
+    void rowsAndStatements() throws Exception {
         try (Container container = new Container()) {
             List<Class<?>> beans = List.of(App.Changed.class, App.Billing.class, App.Audit.class, Tables.class);
             container.start(
                     Deployment.of(Tables.class).change(beans, List.of()),
-                    Map.of("outbox.defaults", "5", "outbox.source", "/shop", "outbox.schema", "validate"));
+                    Map.of("outbox.source", "/shop", "outbox.schema", "validate"));
             Node node = Node.start(
                     new BeanParts(
                             container.beans().select(ChannelExtension.class).get(), container.beans()),
@@ -117,19 +101,17 @@ public class IdleNodeTest implements Host {
 
                 Effects.update("SET QUERY_STATISTICS TRUE");
                 idle(node);
-                assertThat(statements()).isEqualTo(STATEMENTS.get(version));
+                assertThat(statements()).isEqualTo(STATEMENTS);
             } finally {
                 node.stop(Duration.ofSeconds(5));
             }
-            if (version >= 9) {
-                assertThat(Effects.strings("SELECT id FROM outbox_node")).isEmpty();
-                assertThat(Effects.strings("SELECT DISTINCT stopped FROM outbox_report"))
-                        .containsExactly("TRUE");
-                assertThat(
-                                Effects.strings(
-                                        "SELECT channel FROM outbox_rollout WHERE seen_at < CURRENT_TIMESTAMP - INTERVAL '29' MINUTE"))
-                        .containsExactly("orders", "orders");
-            }
+            assertThat(Effects.strings("SELECT id FROM outbox_node")).isEmpty();
+            assertThat(Effects.strings("SELECT DISTINCT stopped FROM outbox_report"))
+                    .containsExactly("TRUE");
+            assertThat(
+                            Effects.strings(
+                                    "SELECT channel FROM outbox_rollout WHERE seen_at < CURRENT_TIMESTAMP - INTERVAL '29' MINUTE"))
+                    .containsExactly("orders", "orders");
         }
     }
 
@@ -145,13 +127,11 @@ public class IdleNodeTest implements Host {
     }
 
     private static void assertRows() {
-        assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema"))
-                .containsExactly(Integer.toString(version));
+
         for (Rows each : ROWS) {
-            if (each.since() <= version) {
-                assertThat(Effects.strings("SELECT CONCAT_WS(' ', " + each.columns() + ") FROM outbox_" + each.table()))
-                        .containsExactlyInAnyOrderElementsOf(each.expected());
-            }
+
+            assertThat(Effects.strings("SELECT CONCAT_WS(' ', " + each.columns() + ") FROM outbox_" + each.table()))
+                    .containsExactlyInAnyOrderElementsOf(each.expected());
         }
     }
 

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
         config = {
             SickConsumers.CHANNELS,
             "outbox.attempts.min-delay=1h",
-            "outbox.consumer.on-failure=park",
             "outbox.consumer.slow-after=1d",
-            "outbox.consumer.returns.circuit-breaker=true",
             "outbox.inbox.billing.order=reject",
-            "outbox.inbox.shipping.order=reject"
+            "outbox.inbox.shipping.order=reject",
+            "outbox.consumer.timeout=off",
+            "outbox.consumer.orders.circuit-breaker=false"
         })
 class IncidentOperationsTest extends SickConsumerCase {
 

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
             "mp.messaging.incoming.west.connector=outbox-kafka",
             "mp.messaging.incoming.north.connector=outbox-kafka",
             "mp.messaging.incoming.south.connector=outbox-kafka",
-            "outbox.consumer.north.on-failure=park",
             "outbox.consumer.reports.batch-size=5",
             "outbox.inbox.projection.order=reject"
         })

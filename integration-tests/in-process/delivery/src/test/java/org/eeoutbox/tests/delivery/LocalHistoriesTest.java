@@ -43,11 +43,10 @@ import org.junit.jupiter.params.provider.ValueSource;
         config = {
             "outbox.relay.max-hold=1s",
             "outbox.attempts.min-delay=1ms",
-            "outbox.consumer.jobs.on-failure=quarantine",
-            "outbox.consumer.jobs.concurrency=1",
             "outbox.consumer.jobs.spare-threads=0",
             "outbox.consumer.shared.unknown-types=keep",
-            "outbox.inbox.ledger.order=reject"
+            "outbox.inbox.ledger.order=reject",
+            "outbox.consumer.views.concurrency=2"
         })
 @Tag("smoke")
 @Tag("guard")

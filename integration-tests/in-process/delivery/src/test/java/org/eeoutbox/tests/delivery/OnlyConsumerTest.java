@@ -22,12 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Billing is the only consumer of a broker's channel, whose acks keep the order of arrival. */
 @OutboxTest(
         beans = SickConsumers.Billing.class,
-        config = {
-            SickConsumers.CHANNELS,
-            "outbox.consumer.on-failure=park",
-            "outbox.consumer.timeout=1h",
-            "outbox.consumer.slow-after=5min"
-        })
+        config = {SickConsumers.CHANNELS, "outbox.consumer.timeout=1h", "outbox.consumer.slow-after=5min"})
 @Tag("smoke")
 class OnlyConsumerTest extends SickConsumerCase {
 

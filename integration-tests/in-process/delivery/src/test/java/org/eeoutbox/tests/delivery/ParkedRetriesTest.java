@@ -129,7 +129,7 @@ class ParkedRetriesTest {
 
     @Test
     void theKitParksBothOutcomes() {
-        outbox.enableParking();
+
         fail("mailed tax", 1, new RetryAfterException("Busy.", HOUR));
         fail("billed tax", 1, new PermanentFailureException("No rate."));
 

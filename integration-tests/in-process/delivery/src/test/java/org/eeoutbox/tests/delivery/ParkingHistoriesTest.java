@@ -37,9 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.inbox.strict.order=reject",
             "mp.messaging.incoming.strict.connector=smallrye-kafka",
             "mp.messaging.incoming.plain.connector=smallrye-kafka",
-            "outbox.consumer.payments.on-failure=quarantine",
-            "outbox.consumer.strict.on-failure=quarantine",
-            "outbox.consumer.plain.on-failure=quarantine",
             "mp.messaging.incoming.lossy.connector=smallrye-kafka",
             "outbox.consumer.lossy.on-failure=skip"
         })

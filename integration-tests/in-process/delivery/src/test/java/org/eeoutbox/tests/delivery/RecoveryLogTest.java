@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
         config = {
             "outbox.attempts.min-delay=1ms",
             "outbox.log.aggregate-id=true",
-            "outbox.consumer.orders.on-failure=park"
+            "outbox.consumer.payments.on-failure=retry"
         })
 @Tag("smoke")
 class RecoveryLogTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** With {@code order=reject}, parking a broker's message needs a row of the inbox that the message's own call has locked. */
 @OutboxTest(
         beans = SickConsumers.class,
-        config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.inbox.billing.order=reject"})
+        config = {SickConsumers.CHANNELS, "outbox.inbox.billing.order=reject", "outbox.consumer.timeout=1h"})
 @Tag("smoke")
 class RejectedGapsHangTest extends SickConsumerCase {
 

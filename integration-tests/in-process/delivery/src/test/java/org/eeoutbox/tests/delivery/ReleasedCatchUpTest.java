@@ -32,9 +32,7 @@ import org.junit.jupiter.api.Test;
  * state of its requests. An effect reads "consumer aggregate number".
  */
 @NullMarked
-@OutboxTest(
-        beans = ReleasedCatchUpTest.App.class,
-        config = {"outbox.shards=8", "outbox.defaults=4"})
+@OutboxTest(beans = ReleasedCatchUpTest.App.class, config = "outbox.shards=8")
 @Tag("smoke")
 @Tag("guard")
 public class ReleasedCatchUpTest {

@@ -31,13 +31,7 @@ import org.junit.jupiter.api.Test;
  * compatibility/data. An effect reads "consumer aggregate number".
  */
 @NullMarked
-@OutboxTest(
-        beans = ReleasedOutagesTest.App.class,
-        config = {
-            "outbox.shards=8",
-            "outbox.consumer.on-failure=park",
-            "outbox.consumer.orders@billing.circuit-breaker=true"
-        })
+@OutboxTest(beans = ReleasedOutagesTest.App.class, config = "outbox.shards=8")
 @Tag("smoke")
 public class ReleasedOutagesTest {
 

@@ -112,11 +112,15 @@ public class ReleasedParkingTest {
             void restore(@Observes @Priority(0) @Initialized(ApplicationScoped.class) Object start)
                     throws IOException, NamingException, SQLException {
                 Config config = ConfigProvider.getConfig();
+                int version = config.getOptionalValue("released.schema", Integer.class)
+                        .orElse(4);
                 ReleasedTables.restore(
-                        config.getOptionalValue("released.schema", Integer.class)
-                                .orElse(4),
+                        version,
                         config.getOptionalValue("released.commit", String.class).orElse("b98b54c4")
                                 + "/h2-application.sql");
+                if (config.getValue("outbox.schema", String.class).equals("validate")) {
+                    ReleasedTables.migrateFrom(version);
+                }
             }
         }
     }
@@ -130,12 +134,10 @@ public class ReleasedParkingTest {
 
     @Nested
     @OutboxTest(config = "outbox.schema=validate")
-    class OnTheReleasesSchema {
+    class MigratedWithTheScripts {
         @Test
         void everyCopyTakesEffectOnceAndInOrder() {
             deliverAll();
-            assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema"))
-                    .containsExactly("4");
         }
     }
 
@@ -184,6 +186,8 @@ public class ReleasedParkingTest {
     }
 
     private void deliverAll() {
+        assertThat(Effects.strings("SELECT MAX(version) FROM outbox_schema"))
+                .containsExactly(Integer.toString(ReleasedTables.NEWEST_VERSION));
         Effects.create();
         // The retries are due an hour after the recording, which may not have passed.
         Effects.update("UPDATE outbox_waiting SET available_at = occurred_at WHERE reason = 'retry'");

@@ -35,9 +35,7 @@ import org.junit.jupiter.api.Test;
  * compatibility/data. An effect reads "consumer aggregate number".
  */
 @NullMarked
-@OutboxTest(
-        beans = ReleasedPausesTest.App.class,
-        config = {"outbox.shards=8", "outbox.consumer.shipments.on-failure=park"})
+@OutboxTest(beans = ReleasedPausesTest.App.class, config = "outbox.shards=8")
 @Tag("smoke")
 @Tag("guard")
 public class ReleasedPausesTest {

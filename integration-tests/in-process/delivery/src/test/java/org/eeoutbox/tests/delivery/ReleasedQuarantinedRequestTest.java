@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** New events of an aggregate whose request to catch up is quarantined in release 10's data; see compatibility/data. */
 @OutboxTest(
         beans = {App.Changed.class, App.Billing.class, App.Audit.class, ReleasedQuarantinedRequestTest.Restore.class},
-        config = {"outbox.shards=8", "outbox.defaults=4"})
+        config = "outbox.shards=8")
 @Tag("smoke")
 public class ReleasedQuarantinedRequestTest {
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 @OutboxTest(
         beans = ReleasedRequestsTest.App.class,
-        config = {"outbox.shards=8", "outbox.inbox.billing.order=reject", "outbox.consumer.shipments.on-failure=park"})
+        config = {"outbox.shards=8", "outbox.inbox.billing.order=reject"})
 @Tag("smoke")
 public class ReleasedRequestsTest {
 

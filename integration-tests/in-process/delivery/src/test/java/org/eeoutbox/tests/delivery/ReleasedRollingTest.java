@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
         beans = ReleasedRollingTest.App.class,
         config = {
             "outbox.shards=8",
-            "outbox.defaults=5",
             "outbox.source=shop",
             "outbox.inbox.refunds.order=reject",
             "mp.messaging.incoming.returns.connector=smallrye-kafka",

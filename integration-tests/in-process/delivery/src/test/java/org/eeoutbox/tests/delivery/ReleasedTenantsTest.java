@@ -37,12 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 @OutboxTest(
         beans = ReleasedTenantsTest.App.class,
-        config = {
-            "outbox.shards=8",
-            "outbox.inbox.mailer.order=reject",
-            "outbox.consumer.payments.on-failure=park",
-            "outbox.consumer.orders.on-failure=park"
-        })
+        config = {"outbox.shards=8", "outbox.inbox.mailer.order=reject"})
 @Tag("smoke")
 public class ReleasedTenantsTest {
 

@@ -45,7 +45,8 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.payments.concurrency=2",
             "outbox.consumer.payments.slow-after=10ms",
             "outbox.consumer.payments@Mailer.attempts.max=5",
-            "outbox.consumer.payments@Mailer.permanent-failures=java.io.IOException"
+            "outbox.consumer.payments@Mailer.permanent-failures=java.io.IOException",
+            "outbox.consumer.orders.on-failure=retry"
         })
 @Tag("guard")
 class RetriesTest {

@@ -22,7 +22,13 @@ import org.junit.jupiter.api.Test;
 /** Slow calls leave the application room in its pool of 20, and otherwise run as they do in a pool without limit. */
 @OutboxTest(
         beans = SickConsumers.class,
-        config = {SickConsumers.CHANNELS, "outbox.consumer.on-failure=park", "outbox.consumer.refunds.on-failure=retry"
+        config = {
+            SickConsumers.CHANNELS,
+            "outbox.consumer.refunds.on-failure=retry",
+            "outbox.consumer.timeout=off",
+            "outbox.consumer.orders.concurrency=2",
+            "outbox.consumer.returns.concurrency=2",
+            "outbox.consumer.refunds.concurrency=2"
         })
 @Tag("smoke")
 class SharedPoolTest extends SickConsumerCase {

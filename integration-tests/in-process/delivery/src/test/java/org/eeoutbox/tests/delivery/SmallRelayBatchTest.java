@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
         config = {
             SickConsumers.CHANNELS,
             "outbox.relay.batch-size=1",
-            "outbox.consumer.orders.on-failure=park",
-            "outbox.consumer.refunds.on-failure=retry"
+            "outbox.consumer.refunds.on-failure=retry",
+            "outbox.consumer.timeout=off",
+            "outbox.consumer.refunds.concurrency=2"
         })
 @Tag("smoke")
 class SmallRelayBatchTest extends SickConsumerCase {

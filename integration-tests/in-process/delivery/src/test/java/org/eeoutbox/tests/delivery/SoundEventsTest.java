@@ -32,12 +32,11 @@ import org.junit.jupiter.params.provider.CsvSource;
         config = {
             SickConsumers.CHANNELS,
             "outbox.attempts.min-delay=1h",
-            "outbox.consumer.on-failure=park",
             "outbox.consumer.slow-after=5min",
-            "outbox.consumer.orders.circuit-breaker=true",
-            "outbox.consumer.returns.timeout=60min",
-            "outbox.consumer.refunds.concurrency=1",
-            "outbox.consumer.refunds.attempts.max=1"
+            "outbox.consumer.refunds.attempts.max=1",
+            "outbox.consumer.timeout=60min",
+            "outbox.consumer.orders.concurrency=2",
+            "outbox.consumer.returns.concurrency=2"
         })
 @Tag("full")
 class SoundEventsTest extends SickConsumerCase {

@@ -25,9 +25,7 @@ import org.junit.jupiter.api.Test;
         config = {
             "mp.messaging.incoming.parking.connector=smallrye-kafka",
             "mp.messaging.incoming.skipping.connector=smallrye-kafka",
-            "mp.messaging.incoming.batched.connector=smallrye-kafka",
-            "outbox.consumer.parking.on-failure=park",
-            "outbox.consumer.orders.on-failure=park"
+            "mp.messaging.incoming.batched.connector=smallrye-kafka"
         })
 @Tag("full")
 class TenantAggregateViewTest {
@@ -46,13 +44,14 @@ class TenantAggregateViewTest {
     @BeforeEach
     void prepare() {
         TenantShop.reset();
-        outbox.enableParking();
+
         inspection = beans.select(OperationsDatabase.class).get().inspectAs("viewer");
     }
 
     @Test
     void eachTenantHasItsOwnOrder() {
         TenantShop.POISON.add("globex:globe");
+        outbox.expectFailure(IllegalStateException.class);
         outbox.runAs("acme", () -> books.place("42", "anvil"));
         outbox.runAs("globex", () -> books.place("42", "globe"));
         outbox.relay();
@@ -79,6 +78,7 @@ class TenantAggregateViewTest {
     @Test
     void aRetiredTenantsDroppedEventsAreNotProcessed() {
         TenantShop.POISON.add("acme:parked");
+        outbox.expectFailure(IllegalStateException.class);
         outbox.runAs("acme", () -> books.place("42", "parked"));
         outbox.relay();
         outbox.runAs("acme", () -> books.place("42", "late"));

@@ -43,16 +43,13 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
             "outbox.attempts.max=1000",
-            "outbox.consumer.parking.on-failure=quarantine",
             "outbox.consumer.parking.slow-after=200ms",
             "outbox.consumer.parking.spare-threads=2",
             "outbox.consumer.skipping.on-failure=skip",
             "outbox.consumer.skipping.concurrency=1",
             "outbox.consumer.skipping.attempts.max=1",
             "outbox.consumer.batched.batch-size=5",
-            "outbox.consumer.batched.on-failure=quarantine",
-            "outbox.consumer.batched.slow-after=1h",
-            "outbox.consumer.orders.on-failure=quarantine"
+            "outbox.consumer.batched.slow-after=1h"
         })
 @Tag("smoke")
 @Tag("guard")

@@ -42,18 +42,16 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.max-delay=20ms",
             "outbox.attempts.max=1000",
             "outbox.consumer.payments.concurrency=1",
-            "outbox.consumer.parking.on-failure=quarantine",
             "outbox.inbox.parking.order=reject",
             "outbox.consumer.skipping.on-failure=skip",
             "outbox.consumer.skipping.concurrency=1",
             "outbox.consumer.skipping.attempts.max=1",
             "outbox.inbox.skipping.order=reject",
             "outbox.consumer.batched.batch-size=5",
-            "outbox.consumer.batched.on-failure=quarantine",
             "outbox.consumer.batched.slow-after=1h",
             "outbox.consumer.orders.batch-size=5",
-            "outbox.consumer.orders.on-failure=quarantine",
-            "outbox.consumer.orders.slow-after=1h"
+            "outbox.consumer.orders.slow-after=1h",
+            "outbox.consumer.payments.on-failure=retry"
         })
 @Tag("smoke")
 @Tag("guard")

@@ -67,7 +67,6 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
             "outbox.attempts.max=1",
-            "outbox.consumer.parking.on-failure=quarantine",
             "outbox.consumer.plain.on-failure=skip",
             "outbox.consumer.plain.concurrency=1",
             "outbox.consumer.skipping.on-failure=skip",
@@ -75,7 +74,8 @@ import org.junit.jupiter.api.Test;
             "outbox.consumer.skipping.spare-threads=16",
             "outbox.consumer.skipping.slow-after=100ms",
             "outbox.consumer.batched.batch-size=5",
-            "outbox.consumer.orders.slow-after=100ms"
+            "outbox.consumer.orders.slow-after=100ms",
+            "outbox.consumer.payments.on-failure=retry"
         })
 @Tag("smoke")
 @Tag("guard")

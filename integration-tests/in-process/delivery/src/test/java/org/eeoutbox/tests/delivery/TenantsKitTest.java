@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
             "mp.messaging.incoming.parking.connector=smallrye-kafka",
             "mp.messaging.incoming.skipping.connector=smallrye-kafka",
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
-            "outbox.consumer.parking.on-failure=quarantine",
             "outbox.attempts.max=100"
         })
 @Tag("smoke")
@@ -196,7 +195,7 @@ class TenantsKitTest {
     @Test
     void aBeanThatListsStoresWorksInTheOneDatabase() throws NamingException {
         TenantShop.STORES.put("acme", InitialContext.doLookup("java:/jdbc/tenants/acme"));
-        outbox.enableParking();
+        outbox.expectFailure(IllegalStateException.class);
         TenantShop.POISON.add("acme:paid");
         outbox.runAs("acme", () -> books.place("42", "anvil"));
         outbox.forTenant("acme").receive("parking", new Paid("paid"));
@@ -210,7 +209,7 @@ class TenantsKitTest {
 
     @Test
     void aParkedCopyKeepsItsDerivedTenant() {
-        outbox.enableParking();
+        outbox.expectFailure(IllegalStateException.class);
         TenantShop.POISON.add("acme:first");
         outbox.receive(
                 message("parking", "paid", "first").header("customer", "A").build());

@@ -22,11 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A consumer without a {@code Tenants} bean, whose producer has one. */
 @OutboxTest(
         beans = TenantsWithoutBeanTest.Billing.class,
-        config = {
-            "outbox.consumer.payments.on-failure=quarantine",
-            "outbox.consumer.payments.batch-size=5",
-            "outbox.inbox.billing.order=reject"
-        })
+        config = {"outbox.consumer.payments.batch-size=5", "outbox.inbox.billing.order=reject"})
 @Tag("smoke")
 class TenantsWithoutBeanTest {
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
             "mp.messaging.incoming.single.connector=smallrye-kafka",
             "mp.messaging.incoming.batched.connector=smallrye-kafka",
             "outbox.consumer.slow-after=1h",
-            "outbox.consumer.single.concurrency=1",
-            "outbox.consumer.batched.batch-size=5"
+            "outbox.consumer.batched.batch-size=5",
+            "outbox.consumer.timeout=off"
         })
 @Tag("smoke")
 class TransactionTimeoutResetTest {

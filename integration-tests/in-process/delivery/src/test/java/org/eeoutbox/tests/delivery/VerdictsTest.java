@@ -60,13 +60,15 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.unaware.on-failure=skip",
             "outbox.consumer.unaware.attempts.max=1",
             "outbox.consumer.skipping.on-failure=skip",
-            "outbox.consumer.parking.on-failure=park",
             "outbox.consumer.batched.on-failure=skip",
             "outbox.consumer.batched.batch-size=5",
             "outbox.consumer.batched.attempts.max=1",
             "outbox.consumer.pair.on-failure=skip",
             "outbox.consumer.pair.timeout=1h",
-            "outbox.consumer.pair.attempts.max=1"
+            "outbox.consumer.pair.attempts.max=1",
+            "outbox.consumer.local.on-failure=retry",
+            "outbox.consumer.endless.on-failure=retry",
+            "outbox.consumer.endless.timeout=off"
         })
 @Tag("full")
 class VerdictsTest {
@@ -332,7 +334,7 @@ class VerdictsTest {
     @ValueSource(strings = {"08001", "40001"})
     void noCallFollowsOneThatHasActedOnBeingTheLast(String state) {
         Effects.create();
-        failTimes(2);
+        failTimes(3); // The first call parks the event, and is not counted.
         FAILURES.add(new SQLException("The bank's database has failed.", state));
 
         outbox.inTransaction(() -> charged.fire(new Charged("a")));

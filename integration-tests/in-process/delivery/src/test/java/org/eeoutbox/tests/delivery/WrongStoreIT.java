@@ -43,8 +43,7 @@ import org.junit.jupiter.api.Test;
             "outbox.relay.heartbeat=100ms",
             "outbox.attempts.min-delay=1ms",
             "outbox.attempts.max-delay=20ms",
-            "outbox.attempts.max=1000",
-            "outbox.consumer.parking.on-failure=quarantine"
+            "outbox.attempts.max=1000"
         })
 @Tag("smoke")
 @Tag("guard")

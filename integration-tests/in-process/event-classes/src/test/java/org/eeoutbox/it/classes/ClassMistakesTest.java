@@ -18,7 +18,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Logger;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.EventMetadata;
@@ -29,25 +28,20 @@ import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deploys classes that only set 4 refuses. {@link JacksonComparisonTest} has the other such classes, and their fixes. */
+/** Deploys classes that JSON-B and Jackson would map differently. {@link JacksonComparisonTest} has the other such classes, and their fixes. */
 @Tag("smoke")
 class ClassMistakesTest {
 
     private static final String IN = "mp.messaging.incoming.payments.";
     private static final String PAYMENT = "org.eeoutbox.it.classes.ClassMistakesTest.Payment";
     private static final String PLACED = "org.eeoutbox.it.classes.ClassMistakesTest.Shop.Placed";
-    private static final Logger LOG = Logger.getLogger("org.eeoutbox.config");
     private static final List<Boolean> RECEIVED = new CopyOnWriteArrayList<>();
-
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     public static class Payment {
         @JsonProperty("isPaid")
@@ -85,38 +79,22 @@ class ClassMistakesTest {
         }
     }
 
-    @BeforeEach
-    void listen() {
-        LOG.setFilter(line -> !line.getMessage().startsWith("OUTBOX-115") || !warnings.add(line.getMessage()));
-    }
-
-    @AfterEach
-    void stopListening() {
-        LOG.setFilter(null);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3"})
-    void olderSetsWarnOnceOfEachAndKeepThePayload(String set) throws Exception {
+    @Test
+    void eachIsRefusedWithItsFix() throws Exception {
         try (Container container = new Container()) {
-            deploy(container, set, "", List.of(JacksonPayloads.class));
-
-            assertThat(firedPayload(container)).isEqualTo("{\"orderId\":\"1\"}");
+            assertThatThrownBy(() -> deploy(container, "", List.of(JacksonPayloads.class)))
+                    .hasMessageContaining("2 problems:")
+                    .hasMessageContainingAll("channel 'payments'", "@JsonbProperty(\"isPaid\")", advice(PAYMENT))
+                    .hasMessageContainingAll("@JsonNaming for orderId", "outbox-jackson", advice(PLACED));
         }
-        assertThat(warnings)
-                .satisfiesExactlyInAnyOrder(
-                        read -> assertThat(read)
-                                .contains("channel 'payments'", "@JsonbProperty(\"isPaid\")", advice(PAYMENT)),
-                        written -> assertThat(written)
-                                .contains("@JsonNaming for orderId", "outbox-jackson", advice(PLACED)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {PAYMENT, PLACED})
-    void set4RefusesEachThatIsNotAccepted(String refused) throws Exception {
+    void eachThatIsNotAcceptedIsRefused(String refused) throws Exception {
         String accepted = refused.equals(PAYMENT) ? PLACED : PAYMENT;
         try (Container container = new Container()) {
-            assertThatThrownBy(() -> deploy(container, "4", accepted, List.of(JacksonPayloads.class)))
+            assertThatThrownBy(() -> deploy(container, accepted, List.of(JacksonPayloads.class)))
                     .hasMessageContaining(advice(refused));
         }
     }
@@ -124,8 +102,8 @@ class ClassMistakesTest {
     @Test
     void anAcceptedClassDoesNotCoverItsNestedClasses() throws Exception {
         try (Container container = new Container()) {
-            assertThatThrownBy(() -> deploy(
-                            container, "4", PAYMENT + "," + Shop.class.getName(), List.of(JacksonPayloads.class)))
+            assertThatThrownBy(() ->
+                            deploy(container, PAYMENT + "," + Shop.class.getName(), List.of(JacksonPayloads.class)))
                     .hasMessageContaining(advice(PLACED));
         }
     }
@@ -137,19 +115,18 @@ class ClassMistakesTest {
                 PAYMENT + " " + PLACED + ".class",
                 "org.eeoutbox.it.*"
             })
-    void acceptedClassesDeployInSilence(String accepted) throws Exception {
+    void acceptedClassesDeployAndKeepTheirPayload(String accepted) throws Exception {
         try (Container container = new Container()) {
-            deploy(container, "4", accepted, List.of(JacksonPayloads.class));
+            deploy(container, accepted, List.of(JacksonPayloads.class));
 
             assertThat(firedPayload(container)).isEqualTo("{\"orderId\":\"1\"}");
         }
-        assertThat(warnings).isEmpty();
     }
 
     @Test
     void outboxJacksonAppliesTheNaming() throws Exception {
         try (Container container = new Container()) {
-            deploy(container, "4", "", List.of());
+            deploy(container, "", List.of());
 
             assertThat(firedPayload(container)).isEqualTo("{\"order_id\":\"1\"}");
         }
@@ -158,7 +135,7 @@ class ClassMistakesTest {
     @Nested
     @OutboxTest(
             beans = Billing.class,
-            config = {"outbox.defaults=4", IN + "connector=smallrye-kafka", IN + "group.id=billing"})
+            config = {IN + "connector=smallrye-kafka", IN + "group.id=billing"})
     class WithOutboxJackson {
         @Test
         void theFlagArrives(TestOutbox outbox) {
@@ -172,13 +149,10 @@ class ClassMistakesTest {
         return "If it is meant, add " + className + " to 'outbox.payload.accepted-classes'.";
     }
 
-    private static void deploy(Container container, String set, String accepted, List<Class<?>> excluded)
-            throws Exception {
+    private static void deploy(Container container, String accepted, List<Class<?>> excluded) throws Exception {
         container.start(
                 Deployment.of(ClassMistakesTest.class).change(List.of(Billing.class, Shop.class), excluded),
                 Map.of(
-                        "outbox.defaults",
-                        set,
                         "outbox.payload.accepted-classes",
                         accepted,
                         IN + "connector",

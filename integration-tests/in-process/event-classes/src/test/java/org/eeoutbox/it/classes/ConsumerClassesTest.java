@@ -38,13 +38,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the deployment and the contract test report about the classes that consumers take. */
 class ConsumerClassesTest {
 
     private static final String IN = "mp.messaging.incoming.payments.";
+    private static final String LENIENT = "outbox.payload.strict-consumers=false";
     private static final String KAFKA = IN + "connector=smallrye-kafka";
     private static final String GROUP = IN + "group.id=billing";
     private static final List<Class<?>> WITH_JSONB = List.of(JacksonPayloads.class);
@@ -141,8 +140,8 @@ class ConsumerClassesTest {
 
     private static void deploy(List<Class<?>> excluded, Map<String, String> settings, Class<?>... beans)
             throws Exception {
-        Map<String, String> config = new HashMap<>(
-                Map.of("outbox.defaults", "3", IN + "connector", "smallrye-kafka", IN + "group.id", "billing"));
+        Map<String, String> config =
+                new HashMap<>(Map.of(IN + "connector", "smallrye-kafka", IN + "group.id", "billing"));
         config.putAll(settings);
         try (Container container = new Container()) {
             container.start(Deployment.of(ConsumerClassesTest.class).change(List.of(beans), excluded), config);
@@ -157,7 +156,7 @@ class ConsumerClassesTest {
     }
 
     @Test
-    void set3FailsWithAllProblemsAtOnce() {
+    void theDeploymentFailsWithAllProblemsAtOnce() {
         assertThatThrownBy(() -> deploy(WITH_JSONB, Map.of(), Batches.class, Immutable.class, ForJackson.class))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContainingAll(
@@ -176,10 +175,9 @@ class ConsumerClassesTest {
         assertThat(WARNINGS).singleElement().asString().contains("@JsonProperty on cents");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"1", "5"})
-    void aNumberFormatWithoutALocaleIsOnlyAWarning(String defaults) throws Exception {
-        deploy(WITH_JSONB, Map.of("outbox.defaults", defaults), Formatted.class);
+    @Test
+    void aNumberFormatWithoutALocaleIsOnlyAWarning() throws Exception {
+        deploy(WITH_JSONB, Map.of(), Formatted.class);
         assertThat(WARNINGS).singleElement().asString().contains("'payments'", "Price.amount", "locale = ");
     }
 
@@ -208,7 +206,7 @@ class ConsumerClassesTest {
     @Nested
     @OutboxTest(
             beans = Billing.class,
-            config = {"outbox.defaults=3", KAFKA, GROUP})
+            config = {KAFKA, GROUP})
     class WithOutboxJackson {
         @Test
         void theValueArrives(TestOutbox outbox) {
@@ -222,8 +220,8 @@ class ConsumerClassesTest {
     @OutboxTest(
             beans = {Billing.class, WithoutCreator.class},
             exclude = JacksonPayloads.class,
-            config = {"outbox.defaults=2", KAFKA, GROUP})
-    class WithSet2 {
+            config = {LENIENT, KAFKA, GROUP})
+    class WithAMisreadClassAllowed {
         @Test
         void aWorkingProgramIsWarnedAndKeepsItsContract(TestOutbox outbox, @TempDir Path folder) {
             outbox.receive("payments", "paid", "{\"cents\":1250}");
@@ -243,8 +241,8 @@ class ConsumerClassesTest {
     @OutboxTest(
             beans = Immutable.class,
             exclude = JacksonPayloads.class,
-            config = {KAFKA, GROUP})
-    class WithSet1 {
+            config = {LENIENT, KAFKA, GROUP})
+    class WithAnUnreadableClassAllowed {
         @Test
         void anUnreadableClassFailsTheContractEvenInAnUpdate(TestOutbox outbox, @TempDir Path folder) {
             Path file = folder.resolve("contract.json");

@@ -43,11 +43,10 @@ public class HiddenFlagTest extends EventClassFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void set5RefusesIt(boolean jsonb) {
+    void itIsRefused(boolean jsonb) {
         PayloadSerializer serializer = jsonb ? new JsonbPayloadSerializer() : new JacksonPayloads();
-        Config config = new SmallRyeConfigBuilder()
-                .withDefaultValue("outbox.defaults", "5")
-                .build();
+        Config config = new SmallRyeConfigBuilder().build();
+
         ClassChecks checks =
                 new ClassChecks(serializer, new PayloadInspector(jsonb, true, new ExposedFieldCheck(config)::check));
 
@@ -60,7 +59,7 @@ public class HiddenFlagTest extends EventClassFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aStrictDeploymentWarnsAndTheAdvisedFixesWork(boolean jsonb) {
+    void theInspectorAloneWarnsAndTheAdvisedFixesWork(boolean jsonb) {
         PayloadSerializer serializer = jsonb ? new JsonbPayloadSerializer() : new JacksonPayloads();
         ClassChecks checks = new ClassChecks(serializer, new PayloadInspector(jsonb, true));
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The checks of classes imitate Jackson and JSON-B, so this compares their verdicts with what the two libraries do. A class that is
- * "refused" fails on set 3, and a "mistake" only on set 4.
+ * "refused" fails the strict checks of payloads, and a "mistake" fails unless it is in {@code outbox.payload.accepted-classes}.
  */
 @Tag("smoke")
 class JacksonComparisonTest {
@@ -35,8 +35,7 @@ class JacksonComparisonTest {
     private static final ObjectMapper JACKSON = JacksonPayloads.defaultMapper();
     private static final JsonbPayloadSerializer WRITER = new JsonbPayloadSerializer();
     private static final JsonbPayloadReader READER = JsonbPayloadSerializer.reader();
-    private static final Config SET_4 =
-            new SmallRyeConfigBuilder().withDefaultValue("outbox.defaults", "4").build();
+    private static final Config CONFIG = new SmallRyeConfigBuilder().build();
 
     private static ClassTable consumed;
     private static ClassTable fired;
@@ -117,7 +116,7 @@ class JacksonComparisonTest {
         if (!READER.readProblems(type, /* writtenByJsonb= */ false).isEmpty()) {
             return "refused";
         }
-        return READER.readMistakes(type, SET_4).isEmpty() ? "accepted" : "mistake";
+        return READER.readMistakes(type, CONFIG).isEmpty() ? "accepted" : "mistake";
     }
 
     private static String verdictOnWriting(Class<?> type) {
@@ -125,7 +124,7 @@ class JacksonComparisonTest {
         if (refuses(() -> strict.deployed(type))) {
             return "refused";
         }
-        return refuses(() -> new FiredClassCheck(SET_4).check(type)) ? "mistake" : "accepted";
+        return refuses(() -> new FiredClassCheck(CONFIG).check(type)) ? "mistake" : "accepted";
     }
 
     private static boolean refuses(Runnable check) {

@@ -9,7 +9,6 @@ import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -142,10 +141,9 @@ class OneReportTest {
 
     private static void deploy(Map<String, String> settings, List<Class<?>> excluded, Class<?>... beans)
             throws Exception {
-        Map<String, String> config = new HashMap<>(settings);
-        config.put("outbox.defaults", "5");
+
         try (Container container = new Container()) {
-            container.start(Deployment.of(OneReportTest.class).change(List.of(beans), excluded), config);
+            container.start(Deployment.of(OneReportTest.class).change(List.of(beans), excluded), settings);
         }
     }
 }

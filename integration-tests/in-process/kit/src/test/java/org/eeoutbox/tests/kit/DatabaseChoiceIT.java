@@ -78,35 +78,25 @@ class DatabaseChoiceIT {
     @ParameterizedTest
     @ValueSource(classes = {BelowStarted.class, BelowConfigured.class, WithInterface.class, BesideItsAnnotation.class})
     void aSubclassWithItsOwnAnnotationInheritsTheDatabase(Class<?> test) throws Throwable {
-        assertThat(databaseOf(test, 5)).isEqualTo("PostgreSQL");
+        assertThat(databaseOf(test)).isEqualTo("PostgreSQL");
     }
 
     @Test
     void aSubclassCanReturnToH2() throws Throwable {
-        assertThat(databaseOf(BackOnH2.class, 5)).isEqualTo("H2");
-    }
-
-    @Test
-    void set4WarnsOfADatabaseThatItDoesNotInherit() throws Throwable {
-        assertThat(databaseOf(BelowStarted.class, 4)).isEqualTo("H2");
-        assertThat(LOG).anyMatch(line -> line.matches("OUTBOX-118 .*BelowStarted.*"));
+        assertThat(databaseOf(BackOnH2.class)).isEqualTo("H2");
     }
 
     @Test
     void theTestsOwnProfileFileIsRead() throws Throwable {
         write("microprofile-config-test.properties", "outbox.testing.database.url=${shop.url}");
 
-        assertThat(databaseOf(Plain.class, 5)).isEqualTo("PostgreSQL");
-        assertThat(databaseOf(Plain.class, 4)).isEqualTo("H2");
-        assertThat(LOG)
-                .filteredOn(line -> line.matches("OUTBOX-118 .*config-test.properties.*"))
-                .hasSize(1);
+        assertThat(databaseOf(Plain.class)).isEqualTo("PostgreSQL");
     }
 
     @Test
     void theDatabaseIsLoggedOnceWithoutItsParameters() throws Throwable {
-        databaseOf(Started.class, 4);
-        databaseOf(Started.class, 5);
+        databaseOf(Started.class);
+        databaseOf(Started.class);
 
         assertThat(LOG)
                 .filteredOn(line -> line.matches("OUTBOX-117 .*:" + postgres.port() + ".*"))
@@ -116,12 +106,17 @@ class DatabaseChoiceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"outbox.testing.db.url", "outbox.test.database.url", "outbox.tesing.database.url"})
+    @ValueSource(
+            strings = {
+                "outbox.testing.db.url",
+                "outbox.test.database.url",
+                "outbox.tesing.database.url",
+                "outbox.testing.databse.url"
+            })
     void aMisspeltKeyFails(String key) throws IOException {
         write("microprofile-config.properties", "%test." + key + "=${shop.url}");
 
-        assertThatThrownBy(() -> databaseOf(Plain.class, 5))
-                .hasMessageContainingAll(key, "did you mean 'outbox.testing.");
+        assertThatThrownBy(() -> databaseOf(Plain.class)).hasMessageContainingAll(key, "did you mean 'outbox.testing.");
     }
 
     static Stream<Arguments> damagedFiles() {
@@ -144,20 +139,12 @@ class DatabaseChoiceIT {
         Files.write(Files.createDirectories(testResources.resolve("META-INF")).resolve(file), content);
         String outcome;
         try {
-            outcome = databaseOf(Plain.class, 5);
+            outcome = databaseOf(Plain.class);
         } catch (OutboxConfigurationException refusal) {
             outcome = refusal.getMessage();
         }
 
         assertThat(outcome).matches("PostgreSQL|.*'outbox.testing.database.url'.*");
-    }
-
-    @Test
-    void set4WarnsOfADamagedFile() throws Throwable {
-        write("microprofile-config.properties", "test.outbox.testing.database.url=${shop.url}");
-
-        assertThat(databaseOf(Plain.class, 4)).isEqualTo("H2");
-        assertThat(LOG).anyMatch(line -> line.matches("OUTBOX-118 .*whose key is not read.*"));
     }
 
     @ParameterizedTest
@@ -170,22 +157,14 @@ class DatabaseChoiceIT {
     void aUrlThatIsMeantToBeOffLeavesH2(String line) throws Throwable {
         write("microprofile-config.properties", line);
 
-        assertThat(databaseOf(Plain.class, 5)).isEqualTo("H2");
-    }
-
-    @Test
-    void set4WarnsOfAMisspeltKey() throws Throwable {
-        write("microprofile-config.properties", "outbox.testing.databse.url=${shop.url}");
-
-        assertThat(databaseOf(Plain.class, 4)).isEqualTo("H2");
-        assertThat(LOG).anyMatch(line -> line.matches("OUTBOX-110 .*databse.*"));
+        assertThat(databaseOf(Plain.class)).isEqualTo("H2");
     }
 
     @Test
     void aTestcontainersUrlLeadsToTestDatabase() throws IOException {
         write("microprofile-config.properties", "outbox.testing.database.url=jdbc:tc:postgresql:17:///shop");
 
-        assertThatThrownBy(() -> databaseOf(Plain.class, 5)).hasMessageContaining("TestDatabase");
+        assertThatThrownBy(() -> databaseOf(Plain.class)).hasMessageContaining("TestDatabase");
     }
 
     private void write(String file, String line) throws IOException {
@@ -193,10 +172,9 @@ class DatabaseChoiceIT {
                 Files.createDirectories(testResources.resolve("META-INF")).resolve(file), line);
     }
 
-    private String databaseOf(Class<?> test, int defaults) throws Throwable {
+    private String databaseOf(Class<?> test) throws Throwable {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
-        System.setProperty("outbox.defaults", String.valueOf(defaults));
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {testResources.toUri().toURL()}, previous)) {
             Thread.currentThread().setContextClassLoader(loader);
@@ -210,7 +188,6 @@ class DatabaseChoiceIT {
                             listener);
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
-            System.clearProperty("outbox.defaults");
         }
         if (listener.getSummary().getTotalFailureCount() > 0) {
             throw listener.getSummary().getFailures().get(0).getException();

@@ -23,7 +23,6 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.testing.junit.OutboxTest;
 import org.eeoutbox.testing.junit.TestOutbox;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -90,16 +89,6 @@ class EjbCallsTest {
         assertThatThrownBy(manual::reset).hasMessageContaining("Make it public");
         ledger.tick();
         assertThat(ledger.total()).isEqualTo(2);
-    }
-
-    @Nested
-    @OutboxTest(config = "outbox.defaults=3")
-    class OnAnOlderSet {
-        @Test
-        void callsAreThoseOfACdiBean() {
-            assertThatThrownBy(() -> ledger.fail(bug)).isSameAs(bug);
-            assertThat(ledger.balance()).isOne();
-        }
     }
 
     @ApplicationException(inherited = false)

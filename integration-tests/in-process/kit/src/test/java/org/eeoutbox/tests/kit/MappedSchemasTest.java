@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("smoke")
-@OutboxTest(
-        beans = {Shop.class, MappedSchemasTest.Book.class, MappedSchemasTest.Author.class},
-        config = "outbox.defaults=5")
+@OutboxTest(beans = {Shop.class, MappedSchemasTest.Book.class, MappedSchemasTest.Author.class})
 class MappedSchemasTest {
     private static final String GENERATED = "jakarta.persistence.schema-generation.database.action=create";
 

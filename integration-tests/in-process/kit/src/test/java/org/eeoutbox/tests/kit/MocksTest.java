@@ -180,26 +180,7 @@ class MocksTest {
     }
 
     @Nested
-    @OutboxTest(
-            beans = {Shop.class, ListPrices.class, Till.class},
-            config = "outbox.defaults=3")
-    class OnAnOlderSet {
-        @Produces
-        Prices prices = new FixedPrices();
-
-        @Inject
-        Till till;
-
-        @Test
-        void theRealBeanStays() {
-            assertThat(till.prices.of("tea")).isEqualTo(3);
-        }
-    }
-
-    @Nested
-    @OutboxTest(
-            beans = {Shop.class, PartnerPrices.class, PartnerCatalogue.class, Till.class},
-            config = "outbox.defaults=5")
+    @OutboxTest(beans = {Shop.class, PartnerPrices.class, PartnerCatalogue.class, Till.class})
     class WithSettingsOfProduction {
         @Produces
         Prices prices = new FixedPrices();

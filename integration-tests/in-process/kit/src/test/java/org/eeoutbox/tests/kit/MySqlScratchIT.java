@@ -17,8 +17,8 @@ class MySqlScratchIT extends ScratchLoginContract {
     void underPartialRevokesTheAdviceIsAnAdministratorsLogin() throws Exception {
         execute("SET GLOBAL partial_revokes = ON");
         try {
-            assertThatThrownBy(() -> placeAnOrder(asTheApplication("5"))).hasMessageContaining("With partial_revokes");
-            placeAnOrder(Map.of("outbox.defaults", "5"));
+            assertThatThrownBy(() -> placeAnOrder(asTheApplication())).hasMessageContaining("With partial_revokes");
+            placeAnOrder(Map.of());
         } finally {
             execute("SET GLOBAL partial_revokes = OFF");
         }
@@ -29,7 +29,7 @@ class MySqlScratchIT extends ScratchLoginContract {
         execute("INSTALL COMPONENT 'file://component_validate_password'");
         try {
             execute("SET GLOBAL validate_password.mixed_case_count = 2");
-            placeAnOrder(Map.of("outbox.defaults", "5"));
+            placeAnOrder(Map.of());
         } finally {
             execute("UNINSTALL COMPONENT 'file://component_validate_password'");
         }

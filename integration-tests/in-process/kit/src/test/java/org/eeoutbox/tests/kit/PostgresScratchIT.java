@@ -37,7 +37,7 @@ class PostgresScratchIT extends ScratchDatabaseContract {
                 Connection administrator = server.dataSource().getConnection()) {
             container.start(
                     Deployment.of(getClass()).change(List.of(Shop.class), List.of()),
-                    Map.of("outbox.defaults", "5", URL, server.jdbcUrl(), USER, "vacuumed"));
+                    Map.of(URL, server.jdbcUrl(), USER, "vacuumed"));
             try (Connection pooled = container.dataSource().getConnection()) {
                 leaked = DriverManager.getConnection(pooled.getMetaData().getURL(), "vacuumed", "");
             }

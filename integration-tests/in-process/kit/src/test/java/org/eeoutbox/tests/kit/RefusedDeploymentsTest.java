@@ -45,7 +45,7 @@ class RefusedDeploymentsTest {
             })
     void aMigrationOfAnotherDatabaseNeverRuns(Class<?> bean) throws SQLException {
         try (Connection real = DriverManager.getConnection(REAL)) {
-            assertThatThrownBy(() -> deploy(4, bean))
+            assertThatThrownBy(() -> deploy(bean))
                     .hasMessageStartingWith(bean.getName() + " migrates through a connection of its own")
                     .hasMessageContaining("@Resource");
             assertThat(hasTables(real)).isFalse();
@@ -53,40 +53,30 @@ class RefusedDeploymentsTest {
     }
 
     @Test
-    void withADatabaseServerEverySetRefusesItBeforeConnecting() {
-        Map<String, String> settings =
-                Map.of("outbox.defaults", "3", "outbox.testing.database.url", "jdbc:postgresql://127.0.0.1:1/shop");
+    void withADatabaseServerItIsRefusedBeforeConnecting() {
+        Map<String, String> settings = Map.of("outbox.testing.database.url", "jdbc:postgresql://127.0.0.1:1/shop");
 
         assertThatThrownBy(() -> deploy(settings, FlywayUrl.class)).hasMessageContaining("a connection of its own");
     }
 
     @Test
-    void anOlderSetStillRunsIt() throws Exception {
-        try (Connection real = DriverManager.getConnection(REAL)) {
-            deploy(3, FlywayUrl.class);
-            assertThat(hasTables(real)).isTrue();
-        }
-    }
-
-    @Test
     void aMainMethodAndOtherClassesMayConnect() {
-        assertThatCode(() -> deploy(4, Correct.class)).doesNotThrowAnyException();
+        assertThatCode(() -> deploy(Correct.class)).doesNotThrowAnyException();
     }
 
     @Test
     void anUnregisteredRestClientIsRefused() {
-        assertThatThrownBy(() -> deploy(4, Mailer.class)).hasMessageContaining("Add @RegisterRestClient to Mail.");
+        assertThatThrownBy(() -> deploy(Mailer.class)).hasMessageContaining("Add @RegisterRestClient to Mail.");
     }
 
     @Test
-    void aProducedRestClientOrAnOlderSetNeedsNoRegistration() {
-        assertThatCode(() -> deploy(4, Mailer.class, OwnClient.class)).doesNotThrowAnyException();
-        assertThatCode(() -> deploy(3, Mailer.class)).doesNotThrowAnyException();
+    void aProducedRestClientNeedsNoRegistration() {
+        assertThatCode(() -> deploy(Mailer.class, OwnClient.class)).doesNotThrowAnyException();
     }
 
     @Test
     void aBeanThatIsNotReplacedNeedsItsSettings() {
-        assertThatThrownBy(() -> deploy(5, MocksTest.PartnerCatalogue.class)).hasMessageContaining("partner.title");
+        assertThatThrownBy(() -> deploy(MocksTest.PartnerCatalogue.class)).hasMessageContaining("partner.title");
     }
 
     private static boolean hasTables(Connection connection) throws SQLException {
@@ -95,8 +85,8 @@ class RefusedDeploymentsTest {
         }
     }
 
-    private void deploy(int defaults, Class<?>... beans) throws Exception {
-        deploy(Map.of("outbox.defaults", String.valueOf(defaults)), beans);
+    private void deploy(Class<?>... beans) throws Exception {
+        deploy(Map.of(), beans);
     }
 
     private void deploy(Map<String, String> settings, Class<?>... beans) throws Exception {

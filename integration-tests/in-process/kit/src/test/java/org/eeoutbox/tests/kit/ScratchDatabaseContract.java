@@ -124,7 +124,7 @@ abstract class ScratchDatabaseContract {
             execute(statement.replace("<password>", "s3cret"));
         }
         String url = server.jdbcUrl().replace("/test", "/");
-        placeAnOrder(Map.of("outbox.defaults", "5", URL, url, USER, "outbox_tester", PASSWORD, "s3cret"));
+        placeAnOrder(Map.of(URL, url, USER, "outbox_tester", PASSWORD, "s3cret"));
         execute("DROP USER outbox_tester");
     }
 

@@ -8,15 +8,9 @@ import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.Charset;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.flywaydb.core.Flyway;
@@ -26,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** On MySQL and MariaDB, any statement can name the developer's database, here {@code shop}. */
 abstract class ScratchLoginContract extends ScratchDatabaseContract {
-    private static final String DEFAULTS = "outbox.defaults";
 
     @BeforeEach
     void createTheDevelopersDatabase() throws SQLException {
@@ -51,23 +44,21 @@ abstract class ScratchLoginContract extends ScratchDatabaseContract {
 
     @Test
     void aDumpCannotReachItWithAnAdministratorsLogin() {
-        for (String set : List.of("4", "5")) {
-            assertThatThrownBy(() -> placeAnOrder(Map.of(DEFAULTS, set), RestoresADump.class))
-                    .hasStackTraceContaining("Access denied for user 'outbox_test_");
-        }
+        assertThatThrownBy(() -> placeAnOrder(Map.of(), RestoresADump.class))
+                .hasStackTraceContaining("Access denied for user 'outbox_test_");
     }
 
     @Test
     void flywayCannotCleanItWithALoginInTheUrl() {
         String url = server.jdbcUrl() + "?user=" + server.user() + "&password=" + server.password();
 
-        assertThatThrownBy(() -> placeAnOrder(Map.of(DEFAULTS, "5", URL, url, USER, "", PASSWORD, ""), Cleans.class))
+        assertThatThrownBy(() -> placeAnOrder(Map.of(URL, url, USER, "", PASSWORD, ""), Cleans.class))
                 .hasStackTraceContaining("Access denied for user 'outbox_test_");
     }
 
     @Test
     void theApplicationsLoginIsRefusedAndTheAdviceWorks() throws Exception {
-        Throwable refusal = catchThrowable(() -> placeAnOrder(asTheApplication("5"), RestoresADump.class));
+        Throwable refusal = catchThrowable(() -> placeAnOrder(asTheApplication(), RestoresADump.class));
 
         assertThat(refusal).hasMessageContaining("can reach the databases [shop]");
         followTheAdvice(refusal);
@@ -77,40 +68,23 @@ abstract class ScratchLoginContract extends ScratchDatabaseContract {
     void aLoginThatCanCreateAUserButNotGrantIsRefused() throws SQLException {
         execute("GRANT CREATE USER ON *.* TO shop");
 
-        assertThatThrownBy(() -> placeAnOrder(asTheApplication("5"))).hasMessageContaining("can reach the databases");
-    }
-
-    @Test
-    void anOlderSetWarnsOfTheApplicationsLoginAndStillChecksTheMapping() throws Exception {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
-        Logger logger = Logger.getLogger("org.eeoutbox");
-        logger.addHandler(handler);
-        try {
-            placeAnOrder(asTheApplication("4"));
-        } finally {
-            logger.removeHandler(handler);
-            handler.close();
-        }
-
-        assertThat(log.toString(Charset.defaultCharset())).contains("OUTBOX-608", "[shop]");
-        assertThatThrownBy(() -> placeAnOrder(asTheApplication("4"), Archived.class))
-                .hasMessageContaining("Archived maps a table to 'test'");
+        assertThatThrownBy(() -> placeAnOrder(asTheApplication())).hasMessageContaining("can reach the databases");
     }
 
     @Test
     void anAdministratorsMigrationStillGrantsRoles() throws Exception {
-        placeAnOrder(Map.of(DEFAULTS, "5"), GrantsARole.class);
+        placeAnOrder(Map.of(), GrantsARole.class);
     }
 
+    /** Its view would run with the administrator's privileges. */
     @Test
-    void onAnOlderSetAnAdministratorsMigrationStillNamesADefiner() throws Exception {
-        placeAnOrder(Map.of(DEFAULTS, "4"), NamesADefiner.class);
+    void aMigrationCannotNameAnAdministratorAsDefiner() {
+        assertThatThrownBy(() -> placeAnOrder(Map.of(), NamesADefiner.class)).hasStackTraceContaining("Access denied");
     }
 
-    Map<String, String> asTheApplication(String set) {
+    Map<String, String> asTheApplication() {
         String url = server.jdbcUrl().replace("/test", "/shop");
-        return Map.of(DEFAULTS, set, URL, url, USER, "shop", PASSWORD, "s3cret");
+        return Map.of(URL, url, USER, "shop", PASSWORD, "s3cret");
     }
 
     @ApplicationScoped

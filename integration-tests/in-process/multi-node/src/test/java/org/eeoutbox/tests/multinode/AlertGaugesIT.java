@@ -9,12 +9,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.OutboxOperations;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,17 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AlertGaugesIT extends Releases {
 
     private static final String FAILING = "outbox.consumer.failing";
-    private static final String GROUP = "mp.messaging.connector.smallrye-kafka.group.id";
 
     @Override
     DatabaseServer startServer() {
         return Postgres.builder().fsync(false).start();
-    }
-
-    @BeforeEach
-    void configure() {
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
-        settings.put(GROUP, "shop");
     }
 
     @ParameterizedTest

@@ -18,9 +18,12 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The status blames a backlog on what limits it. {@link StatusAdviceIT} has the backlogs that need more threads. */
+/** The status blames a backlog on what limits it. {@link StatusAdviceIT} follows the advice to add threads. */
 @NullMarked
 class BacklogAdviceIT extends Releases {
 
@@ -37,7 +40,6 @@ class BacklogAdviceIT extends Releases {
 
     @BeforeEach
     void configure() {
-        settings.put("outbox.defaults", "5");
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         settings.put("outbox.consumer.orders.slow-after", "4min");
         settings.put("outbox.consumer.orders.timeout", "1d");
@@ -48,6 +50,39 @@ class BacklogAdviceIT extends Releases {
     void answerAllCalls() {
         Shop.billing = event -> {};
         answers.release(1_000);
+    }
+
+    /** The last two cases divert billing, whose calls then outlast {@code slow-after}, so its backlog is of parked events. */
+    @ParameterizedTest
+    @Tag("smoke")
+    @CsvSource({
+        "LOCAL, false, 4min, orders",
+        "LOCAL, true, 4min, orders",
+        "CONNECTOR, false, 4min, orders@billing",
+        "CONNECTOR, true, 4min, orders@billing",
+        "LOCAL, true, 100ms, orders@billing",
+        "CONNECTOR, true, 100ms, orders@billing"
+    })
+    void aConsumerThatIsTooSlowWithTheDefaultOfOneCallIsAdvisedItsConcurrency(
+            Deployed.Source source, boolean besideShipping, String slowAfter, String name) throws SQLException {
+        useBroker(source);
+        settings.put("outbox.consumer.orders.slow-after", slowAfter);
+        Shop.billing = event -> LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        Release release = besideShipping
+                ? deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class, Shop.Shipping.class)
+                : deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class);
+        release.node().startReports();
+
+        if (source == Deployed.Source.LOCAL) {
+            fireBacklog(release, 100);
+        } else {
+            IntStream.range(0, 100).mapToObj(BrokerIncidents::record).forEach(release.node()::receive);
+        }
+
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(row(name).status().reason())
+                        .containsIgnoringCase("raise outbox.consumer.orders.concurrency"));
     }
 
     @Test
@@ -107,7 +142,6 @@ class BacklogAdviceIT extends Releases {
     @Test
     void aProducersClockIsNoLag() throws SQLException {
         useBroker(Deployed.Source.CONNECTOR);
-        settings.put("mp.messaging.incoming.orders.group.id", "shop");
         Release release = deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class);
         release.node().receive(BrokerIncidents.record(1)).join();
         Shop.billing = event -> answers.acquireUninterruptibly();
@@ -130,16 +164,20 @@ class BacklogAdviceIT extends Releases {
 
     private Release startWithBacklog(int orders) throws SQLException {
         Release first = start();
+        fireBacklog(first, orders);
+        return first;
+    }
+
+    private void fireBacklog(Release release, int orders) throws SQLException {
         Deployed.eventually(
                 () -> database.strings("SELECT channel FROM outbox_channel").contains(ORDERS));
         OutboxOperations operations = new OperationsDatabase(database.operator, database.schema).as("olga");
         operations.pause(ORDERS, Deployed.WHY);
-        first.fire(IntStream.range(0, orders)
+        release.fire(IntStream.range(0, orders)
                 .mapToObj(n -> new Shop.Placed("o" + n, n))
                 .toList());
         database.execute("UPDATE outbox_event SET occurred_at = occurred_at - INTERVAL '5' MINUTE");
         operations.resume(ORDERS, Deployed.WHY);
-        return first;
     }
 
     private void awaitReason(String name, String advice) {

@@ -103,9 +103,7 @@ class BusyRetriesIT extends Releases {
                 throw new IllegalStateException();
             }
         };
-        settings.put("outbox.defaults", "5");
         settings.put("outbox.consumer.orders.concurrency", "1");
-        settings.put("mp.messaging.connector.smallrye-kafka.group.id", "shop");
         useBroker(Deployed.Source.CONNECTOR);
         service = deploy(Shop.Placed.class, BusyBilling.class);
         for (int i = 1; i <= POISON; i++) {

@@ -41,6 +41,8 @@ abstract class CatchUpContract extends Releases {
     private static final EventCriteria ALL =
             EventCriteria.in(EventState.PUBLISHED).channel("orders").between(Instant.MIN, Instant.MAX);
 
+    private static final String CONCURRENCY = "outbox.consumer.orders.concurrency";
+
     /** Each of these effects fails once. */
     private static final Map<String, RuntimeException> FAILURES = new ConcurrentHashMap<>();
 
@@ -80,7 +82,8 @@ abstract class CatchUpContract extends Releases {
     @BeforeEach
     void configure() {
         FAILURES.clear();
-        settings.put("outbox.defaults", "4");
+        // One call at a time would keep most of the order by itself.
+        settings.put(CONCURRENCY, "4");
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         settings.put("outbox.attempts.min-delay", "300ms");
     }
@@ -89,7 +92,8 @@ abstract class CatchUpContract extends Releases {
     void useBroker(Source source) {
         super.useBroker(source);
         if (source == Source.LOOPBACK) {
-            settings.put("mp.messaging.incoming.orders-loopback.group.id", "shop");
+            // With the key, a channel without parking would read ahead.
+            settings.remove(CONCURRENCY);
         }
     }
 
@@ -310,7 +314,7 @@ abstract class CatchUpContract extends Releases {
         useBroker(source);
         settings.put("outbox.consumer.orders.batch-size", batchSize);
         miss(List.of(new Shop.Placed("a", 1), new Shop.Placed("b", 1)));
-        settings.put("outbox.defaults", "5");
+        settings.put(CONCURRENCY, "4");
         Release next = deployLedger();
         // From its second claim on, PostgreSQL reads the queues together with the events.
         next.fire(List.of(new Shop.Placed("c", 1)));
@@ -382,15 +386,14 @@ abstract class CatchUpContract extends Releases {
         assertThat(paste(preview + " --output json")).contains("\"overtaken\":3");
     }
 
-    /** Releases 8 and 9 deliver format 2, and leave a higher one to other nodes. */
+    /** The format depends on whether a relay has recorded the consumer's parking channel in outbox_rollout. */
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 3"})
-    void olderNodesGetTheRequestsOnlyIfNoCurrentOneHasTheConsumer(boolean onlyRelease9, String format)
-            throws SQLException {
+    void requestsKeepTheirOrderInEitherFormat(boolean unrecorded, String format) throws SQLException {
         useBroker(Source.LOOPBACK);
         miss(history("a"));
         stop(deployLedger());
-        if (onlyRelease9) {
+        if (unrecorded) {
             database.execute("DELETE FROM outbox_rollout WHERE channel <> 'orders'");
         }
 
@@ -399,20 +402,6 @@ abstract class CatchUpContract extends Releases {
 
         failOnce("a1");
         deploy(shop(Ledger.class));
-        assertThat(ledger()).containsExactly("a1", "a2", "a3");
-    }
-
-    @Test
-    void aBrokersConsumerThatOnlyRelease8RunsIsRefusedUntilTheUpgrade() throws SQLException {
-        useBroker(Source.LOOPBACK);
-        miss(history("a"));
-        stop(deployLedger());
-        leaveOnlyWhatRelease8Records();
-
-        assertThatThrownBy(() -> catchUp("ledger")).hasMessageContaining("Upgrade");
-
-        deployLedger();
-        catchUp("ledger");
         assertThat(ledger()).containsExactly("a1", "a2", "a3");
     }
 

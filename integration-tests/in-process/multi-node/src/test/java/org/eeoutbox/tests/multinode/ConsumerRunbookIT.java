@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the runbook's commands, in the page's order, against an application with two consumers and the newest defaults, which park
+ * Runs the runbook's commands, in the page's order, against an application with two consumers and the defaults, which park
  * failed events. The CLI's RunbookIT runs them for a broker's channel, and stages the failures of the database and the broker.
  */
 @NullMarked
@@ -63,7 +63,6 @@ class ConsumerRunbookIT extends Releases {
         commands.clear();
         commands.addAll(commandsByHeading("runbook.md").getOrDefault(test.getDisplayName(), List.of()));
         database.execute("GRANT outbox_eraser, pg_read_all_stats TO oncall");
-        settings.put("outbox.defaults", "4");
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         Shop.billing = event -> {
             switch (event.quantity()) {
@@ -232,7 +231,6 @@ class ConsumerRunbookIT extends Releases {
     void theStatusAdvisesARestart() {
         CompletableFuture<Void> service = new CompletableFuture<>();
         Shop.billing = event -> service.join();
-        settings.put("outbox.consumer.orders.concurrency", "1");
         settings.put("outbox.consumer.orders.spare-threads", "1");
         start();
         String status = next("outboxctl status");

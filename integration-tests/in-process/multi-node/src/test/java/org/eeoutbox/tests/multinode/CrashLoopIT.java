@@ -49,7 +49,7 @@ class CrashLoopIT {
     }
 
     @Test
-    void aLocalEventOnTheDefaults() throws Exception {
+    void aLocalEventWithoutParking() throws Exception {
         crashUntilQuarantined(Postgres.builder().fsync(false).start(), "retry", 1, "orders");
     }
 
@@ -140,7 +140,10 @@ class CrashLoopIT {
                 "outbox.consumer.on-failure",
                 onFailure,
                 "outbox.consumer.batch-size",
-                batchSize);
+                batchSize,
+                // Sound events must be under way when the poison event kills the JVM.
+                "outbox.consumer.concurrency",
+                "2");
         return new Application(
                 database, config, List.of(Placed.class, Shop.Orders.class, Billing.class, Shop.Shipping.class));
     }

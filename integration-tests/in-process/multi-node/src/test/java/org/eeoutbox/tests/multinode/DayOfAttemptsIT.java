@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node with {@code outbox.defaults=3}, whose clock jumps over the delays between attempts. */
+/** A node whose clock jumps over the delays between attempts. */
 class DayOfAttemptsIT extends Releases {
 
     private static final String DUE = "SELECT id FROM outbox_event UNION ALL SELECT id FROM outbox_waiting"
@@ -102,7 +102,6 @@ class DayOfAttemptsIT extends Releases {
     }
 
     private Release deployShop() {
-        settings.put("outbox.defaults", "3");
         return deploy(Shop.Placed.class, FailingBilling.class);
     }
 

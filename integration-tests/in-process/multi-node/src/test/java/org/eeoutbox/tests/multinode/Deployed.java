@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 
-/** Runs the {@link Shop} under the production roles, with {@code order=reject} and batches. */
+/** Runs the {@link Shop} under the production roles, with {@code order=reject}, batches and overlapping calls. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class Deployed {
 
@@ -105,6 +105,7 @@ abstract class Deployed {
                 "outbox.attempts.min-delay", "2ms",
                 "outbox.consumer.orders.on-failure", onFailure,
                 "outbox.consumer.orders.batch-size", "50",
+                "outbox.consumer.orders.concurrency", "2",
                 "outbox.inbox.billing.order", "reject"));
         if (from == Source.LOOPBACK) {
             Map.of(
@@ -116,6 +117,9 @@ abstract class Deployed {
             config.put("mp.messaging.incoming.orders-loopback.connector", "smallrye-kafka");
         } else if (from == Source.CONNECTOR) {
             config.put("mp.messaging.incoming.orders.connector", "smallrye-kafka");
+        }
+        if (from != Source.LOCAL) {
+            config.put(Releases.GROUP, "shop");
         }
         List<Class<?>> beans = new ArrayList<>(Shop.BEANS);
         beans.addAll(List.of(moreBeans));

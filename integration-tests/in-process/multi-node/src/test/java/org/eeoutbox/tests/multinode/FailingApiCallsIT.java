@@ -95,7 +95,6 @@ class FailingApiCallsIT {
         Map<String, String> config = Map.of(
                 "outbox.source", Node.SOURCE,
                 "outbox.shards", Integer.toString(Node.SHARDS),
-                "outbox.consumer.on-failure", "park",
                 "outbox.attempts.max", "1",
                 "outbox.attempts.min-delay", "2ms",
                 "outbox.attempts.max-delay", "10ms");

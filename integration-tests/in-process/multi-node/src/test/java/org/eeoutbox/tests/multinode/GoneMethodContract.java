@@ -60,7 +60,7 @@ abstract class GoneMethodContract extends RollingReleases {
     @ParameterizedTest
     @CsvSource({"LOCAL, canary", "LOCAL, old", "LOOPBACK, canary", "LOOPBACK, old"})
     void failedEventsWaitUntilTheMethodReturns(Source source, String receiver) throws SQLException {
-        use(source);
+        useBroker(source);
         Release old = start(Ledger.class);
         Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
         receive(receiver.equals("old") ? old : canary, payments(1));

@@ -73,11 +73,14 @@ class LargeOutageIT {
                     + " FOR EACH ROW EXECUTE FUNCTION count_write()");
         }
         Map<String, String> config = Map.of(
-                "outbox.source", Node.SOURCE,
-                "outbox.shards", Integer.toString(Node.SHARDS),
-                "outbox.attempts.max", "2",
-                "outbox.consumer.orders.on-failure", "park",
-                "outbox.consumer.orders.circuit-breaker", "true");
+                "outbox.source",
+                Node.SOURCE,
+                "outbox.shards",
+                Integer.toString(Node.SHARDS),
+                "outbox.attempts.max",
+                "2",
+                "outbox.consumer.orders.concurrency",
+                "2");
         application = new Application(
                 database.nodes, config, List.of(Placed.class, Shop.Orders.class, Billing.class, Shop.Emitters.class));
         node = new Node(application, database.nodes.source(), /* subscribes= */ false, new Link());

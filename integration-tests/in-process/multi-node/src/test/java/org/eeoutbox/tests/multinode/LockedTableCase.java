@@ -188,7 +188,12 @@ abstract class LockedTableCase {
                 "outbox.channels",
                 String.join(",", CHANNELS),
                 "outbox.consumer.on-failure",
-                onFailure);
+                onFailure,
+                "outbox.consumer.concurrency",
+                "2",
+                // The clock skips minutes, and the calls must keep their connections.
+                "outbox.consumer.timeout",
+                "off");
         Application application =
                 new Application(database, config, List.of(Paid.class, Payments.class, Billing.class, Shipping.class));
         opened.push(application);

@@ -3,7 +3,6 @@ package org.eeoutbox.tests.multinode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +22,6 @@ class PermanentFailureNameIT extends Releases {
     @ParameterizedTest
     @ValueSource(strings = {"IllegalStateException", "PermanentFailureException"})
     void theThrownExceptionIsNamedAndOneCommandRetriesItsEvent(String kind) throws Exception {
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
         settings.put("outbox.consumer.orders.permanent-failures", "java.lang.IllegalStateException");
         Release shop = deploy(Shop.Placed.class, FailingBilling.class);
         FailingBilling.serviceIsDown = true;

@@ -131,12 +131,10 @@ class PostgreSqlPlansIT extends Releases {
             }
             database.execute(statistics == Statistics.ANALYZED_EMPTY ? "ANALYZE" : "VACUUM ANALYZE");
         }
-        settings.put("outbox.defaults", "5");
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         settings.put("outbox.consumer.circuit-breaker", "false");
         settings.put("outbox.consumer.attempts.min-delay", "1h");
         settings.put("outbox.consumer.attempts.max-delay", "1h");
-        settings.put("mp.messaging.connector.smallrye-kafka.group.id", "shop");
         useBroker(source);
         Shop.billing = event -> {
             if (failing && event.order().startsWith("failing")) {

@@ -49,11 +49,7 @@ class ReadModelIT extends Releases {
                 .map(block -> block.text().strip())
                 .toList();
         assertThat(steps).hasSize(3);
-        settings.put("outbox.defaults", "4");
         useBroker(source);
-        if (source == Deployed.Source.LOOPBACK) {
-            settings.put("mp.messaging.incoming.orders-loopback.group.id", "shop");
-        }
         Release old = deploy(Shop.Placed.class, Shop.Shipping.class, Totals.class);
         old.fire(List.of(new Shop.Placed("a", 1), new Shop.Placed("a", 2)));
         assertThat(effects("totals")).hasSize(2);

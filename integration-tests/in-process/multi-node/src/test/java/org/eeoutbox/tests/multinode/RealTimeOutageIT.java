@@ -24,7 +24,6 @@ class RealTimeOutageIT extends Releases {
 
     @Test
     void theConsumerCatchesUpWithoutAnOperator() throws SQLException {
-        settings.put("outbox.defaults", "3");
         Release shop = deploy(Shop.Placed.class, FailingBilling.class);
         FailingBilling.serviceIsDown = true;
         List<Shop.Placed> events = new ArrayList<>();
@@ -36,7 +35,9 @@ class RealTimeOutageIT extends Releases {
             shop.fire(List.of(events.get(i)));
         }
         List<String> beyondTen = database.strings("SELECT id FROM outbox_waiting WHERE attempts >= 10");
-        assertThat(beyondTen).as("the events that set 2 would have quarantined").isNotEmpty();
+        assertThat(beyondTen)
+                .as("the events that ten attempts would have quarantined")
+                .isNotEmpty();
 
         FailingBilling.serviceIsDown = false;
         long back = System.nanoTime();

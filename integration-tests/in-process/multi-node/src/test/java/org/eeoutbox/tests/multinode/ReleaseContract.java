@@ -29,6 +29,7 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.tests.multinode.Deployed.Source;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,12 @@ abstract class ReleaseContract extends Releases {
         void on(Placed event) {
             throw new PermanentFailureException("The order is wrong.");
         }
+    }
+
+    /** With parking, the nodes keep the events for each other, as {@link RollingReleaseContract} shows. */
+    @BeforeEach
+    void turnParkingOff() {
+        settings.put("outbox.consumer.orders.on-failure", "retry");
     }
 
     private void confirm(String preview) throws Exception {
@@ -395,7 +402,9 @@ abstract class ReleaseContract extends Releases {
     void anotherApplicationOnTheSameTopicIsNoGap() {
         useBroker(Source.CONNECTOR);
         Release billing = deploy(Billing.class);
+        settings.put(GROUP, "mail");
         deploy(Mailer.class);
+        settings.put(GROUP, "shop");
         deploy(Billing.class);
         Deployed.eventually(billing.receive(UUID.randomUUID())::isDone);
 

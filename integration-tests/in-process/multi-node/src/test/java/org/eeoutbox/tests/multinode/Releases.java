@@ -44,6 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 @NullMarked
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class Releases {
+    static final String GROUP = "mp.messaging.connector.smallrye-kafka.group.id";
     private static final String KAFKA = "smallrye-kafka";
 
     /** A shell has to quote its type. */
@@ -198,6 +199,9 @@ abstract class Releases {
 
     /** Configures the channel "orders" for the releases that are deployed from now on. */
     void useBroker(Deployed.Source source) {
+        if (source != Deployed.Source.LOCAL) {
+            settings.putIfAbsent(GROUP, "shop");
+        }
         if (source == Deployed.Source.CONNECTOR) {
             settings.put("mp.messaging.incoming.orders.connector", KAFKA);
         } else if (source == Deployed.Source.LOOPBACK) {

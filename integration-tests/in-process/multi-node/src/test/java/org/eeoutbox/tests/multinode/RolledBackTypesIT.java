@@ -103,7 +103,6 @@ class RolledBackTypesIT extends Releases {
 
     @BeforeEach
     void readOwnTopic() throws SQLException {
-        settings.put("outbox.defaults", "5");
         useBroker(Deployed.Source.LOOPBACK);
         settings.put(GROUP, "shop");
         database.execute("DELETE FROM outbox_node_consumer");
@@ -256,11 +255,7 @@ class RolledBackTypesIT extends Releases {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "outbox.defaults, 4, true",
-        "outbox.consumer.orders.on-failure, retry, true",
-        "outbox.consumer.orders.unknown-types, skip, false"
-    })
+    @CsvSource({"outbox.consumer.orders.on-failure, retry, true", "outbox.consumer.orders.unknown-types, skip, false"})
     void otherSettingsSkipAndWarnUnlessThatWasChosen(String key, String value, boolean warns) throws SQLException {
         settings.put(key, value);
         stop(deployNew());

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.UUID;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.EventCriteria;
@@ -20,14 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Releases and rollbacks of consumers on the recommended defaults, without an operator's help. */
+/** Releases and rollbacks of consumers with parking, without an operator's help. */
 abstract class RollingReleaseContract extends RollingReleases {
 
     @Tag("guard")
     @ParameterizedTest
     @CsvSource({"LOCAL, 1, warn", "LOCAL, 10, warn", "LOOPBACK, 10, reject"})
     void newConsumersGetEveryEventInOrder(Source source, String batchSize, String order) throws SQLException {
-        use(source);
+        useBroker(source);
         settings.put("outbox.consumer.orders.batch-size", batchSize);
         Release old = start(Ledger.class);
         settings.put("outbox.inbox.mailer.order", order);
@@ -44,7 +43,7 @@ abstract class RollingReleaseContract extends RollingReleases {
     @ParameterizedTest
     @CsvSource({"LOCAL, 1", "LOCAL, 10", "LOOPBACK, 1"})
     void aFurtherMethodGetsEveryEventInOrder(Source source, String batchSize) throws SQLException {
-        use(source);
+        useBroker(source);
         settings.put("outbox.consumer.orders.batch-size", batchSize);
         Release old = start(Ledger.class, Mails.class);
         Release next = start(Ledger.class, Mails.class, LedgerOfPayments.class);
@@ -60,7 +59,7 @@ abstract class RollingReleaseContract extends RollingReleases {
     @CsvSource({"LOCAL, auto", "LOOPBACK, auto", "LOOPBACK, fail"})
     void aTypeThatOnlyAnotherNodeTakesIsNeitherSkippedNorFailed(Source source, String unknownTypes)
             throws SQLException {
-        use(source);
+        useBroker(source);
         settings.put("outbox.consumer.orders.unknown-types", unknownTypes);
         Release old = start(Mails.class);
         Release next = start(Mails.class, LedgerOfPayments.class);
@@ -131,7 +130,7 @@ abstract class RollingReleaseContract extends RollingReleases {
 
     @Test
     void aNodeWithoutHeartbeatsLearnsOfTheNewConsumerBeforeItsNextCall() throws SQLException {
-        use(Source.CONNECTOR);
+        useBroker(Source.CONNECTOR);
         Node.lease = Duration.ofSeconds(4); // Longer than a start takes by itself.
         Release old = deployIdle(Billing.class);
         deploy(Billing.class, Mailer.class);
@@ -144,7 +143,7 @@ abstract class RollingReleaseContract extends RollingReleases {
     @ParameterizedTest
     @EnumSource(names = {"LOCAL", "LOOPBACK"})
     void removingAConsumerAndAMethodLeavesNothingBehind(Source source) throws SQLException {
-        use(source);
+        useBroker(source);
         Release old = start(Ledger.class, LedgerOfPayments.class, Mails.class);
         Release next = start(Ledger.class);
         deliverOn(old, next);
@@ -239,17 +238,22 @@ abstract class RollingReleaseContract extends RollingReleases {
 
     @Test
     void aNodeThatCannotKnowTheOthersKeepsSuchCopies() throws SQLException {
-        settings.put("outbox.defaults", "4");
-        Release old = start(Ledger.class);
-        Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
-        deliverOn(canary);
-        canary.node().stopHeartbeats();
+        database.execute("REVOKE SELECT ON outbox_node_consumer FROM outbox_relay");
+        try {
+            Release old = start(Ledger.class);
+            Release canary = start(Ledger.class, FailingLedgerOfPayments.class);
+            deliverOn(canary);
+            canary.node().stopHeartbeats();
 
-        old.node().startHeartbeats();
+            old.node().startHeartbeats();
 
-        Deployed.eventually(() -> database.strings("SELECT id FROM outbox_waiting WHERE error_kind = 'unknown-type'")
-                        .size()
-                == ORDERS.size());
+            Deployed.eventually(
+                    () -> database.strings("SELECT id FROM outbox_waiting WHERE error_kind = 'unknown-type'")
+                                    .size()
+                            == ORDERS.size());
+        } finally {
+            database.execute("GRANT SELECT ON outbox_node_consumer TO outbox_relay");
+        }
     }
 
     /** The clock does not advance, so an event that waited for the canary's queue would wait for good. */
@@ -269,7 +273,7 @@ abstract class RollingReleaseContract extends RollingReleases {
 
     @Test
     void aReplayKeepsNoEventOfADroppedTypeThatTheInboxHas() throws SQLException {
-        use(Source.LOOPBACK);
+        useBroker(Source.LOOPBACK);
         Release old = start(Ledger.class, LedgerOfPayments.class);
         deliverOn(old);
         stop(old);
@@ -308,7 +312,7 @@ abstract class RollingReleaseContract extends RollingReleases {
 
     @Test
     void anotherApplicationsGroupGetsNoCopies() throws SQLException {
-        use(Source.CONNECTOR);
+        useBroker(Source.CONNECTOR);
         Release shop = deploy(Billing.class);
         settings.put(GROUP, "mail");
         deploy(Billing.class, Mailer.class);
@@ -332,34 +336,22 @@ abstract class RollingReleaseContract extends RollingReleases {
     }
 
     @Test
-    void aNodeOnSetFourParksNothingAndReportsTheGap() throws SQLException {
-        settings.put("outbox.defaults", "4");
-        Release old = start(Ledger.class);
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
-
-        assertGapIsReported(old);
-    }
-
-    @Test
-    void withTheRolesOfSchemaNineTheGapIsReported() throws SQLException {
+    void aNodeThatMayNotReadTheOthersConsumersReportsTheGap() throws SQLException {
         database.execute("REVOKE SELECT ON outbox_node_consumer FROM outbox_relay, outbox_operator");
         try {
-            assertGapIsReported(start(Ledger.class));
+            Release old = start(Ledger.class);
+            start(Ledger.class, Mails.class);
+            deliverOn(old);
+            old.check();
+
+            assertSteps("mailer");
+            assertThat(inspection.consumerGaps())
+                    .singleElement()
+                    .matches(gap -> gap.command().isPresent());
+            assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
             assertThat(overview().nodes()).hasSize(2);
         } finally {
             database.execute("GRANT SELECT ON outbox_node_consumer TO outbox_relay, outbox_operator");
         }
-    }
-
-    private void assertGapIsReported(Release old) throws SQLException {
-        start(Ledger.class, Mails.class);
-        deliverOn(old);
-        old.check();
-
-        assertSteps("mailer");
-        assertThat(inspection.consumerGaps())
-                .singleElement()
-                .matches(gap -> gap.command().isPresent());
-        assertThat(old.gauge("outbox.missed.events")).isEqualTo(1);
     }
 }

@@ -12,17 +12,14 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outboxed;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.log.Release;
 import org.eeoutbox.operations.ChannelStatus.State;
-import org.eeoutbox.tests.multinode.Deployed.Source;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The consumers of a shop on the recommended defaults, and nodes that take turns at its events. */
+/** The consumers of a shop, and nodes that take turns at its events. */
 abstract class RollingReleases extends Releases {
 
     static final List<String> ORDERS = List.of("a", "b", "c");
-    static final String GROUP = "mp.messaging.connector.smallrye-kafka.group.id";
     static final Duration GRACE = Duration.ofMinutes(1);
 
     @Outboxed(aggregate = "order", type = "order.changed", channel = "orders")
@@ -89,14 +86,8 @@ abstract class RollingReleases extends Releases {
     @BeforeEach
     void configure() {
         steps = 0;
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
-    }
-
-    void use(Source source) {
-        useBroker(source);
-        if (source != Source.LOCAL) {
-            settings.put(GROUP, "shop");
-        }
+        // One call at a time would keep most of the order by itself.
+        settings.put("outbox.consumer.orders.concurrency", "4");
     }
 
     /** The node polls only once it is passed to {@link #deliverOn}. */

@@ -25,7 +25,6 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Row;
@@ -366,7 +365,6 @@ class StatusAdviceIT extends Releases {
         }
         service = new CompletableFuture<>();
         otherSession = postgres.dataSource().getConnection();
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
         settings.put("outbox.payload.keys", "k1:AAECAwQFBgcICQoLDA0ODw==");
         settings.put("outbox.attempts.max", "1000");
         settings.put("outbox.attempts.min-delay", "20ms");
@@ -435,7 +433,7 @@ class StatusAdviceIT extends Releases {
         start();
     }
 
-    /** The service answers only once four calls have reached it, which the default of two threads cannot do. */
+    /** The service answers only once four calls have reached it, which the default of one call at a time cannot do. */
     private void raiseConcurrency() {
         stop(release);
         calls.set(0);
@@ -464,13 +462,12 @@ class StatusAdviceIT extends Releases {
     }
 
     private void hangWithoutParking(String slowAfter) {
-        settings.remove("outbox.defaults");
+        settings.put("outbox.consumer.orders.on-failure", "retry");
         settings.put("outbox.consumer.orders.slow-after", slowAfter);
         hang(1, 162);
     }
 
     private void hangOnAllThreads() {
-        settings.put("outbox.consumer.orders.concurrency", "1");
         settings.put("outbox.consumer.orders.spare-threads", "1");
         hang(8, 30);
         eventually().until(() -> {
@@ -496,7 +493,7 @@ class StatusAdviceIT extends Releases {
     }
 
     private void holdInboxKey() throws SQLException {
-        settings.remove("outbox.defaults");
+        settings.put("outbox.consumer.orders.on-failure", "retry");
         leaveOldEvents(1);
         otherSession.setAutoCommit(false);
         Sql.verbatim(otherSession)

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -30,8 +29,6 @@ abstract class StatusFromReportsContract extends Releases {
 
     @BeforeEach
     void configure() {
-        settings.put("outbox.defaults", Setting.DEFAULTS.max());
-        settings.put("mp.messaging.connector.smallrye-kafka.group.id", "shop");
         useBroker(Deployed.Source.LOOPBACK);
     }
 
@@ -192,25 +189,6 @@ abstract class StatusFromReportsContract extends Releases {
         reporting(Placed.class, Mailer.class);
 
         assertNoAlarm();
-    }
-
-    @Test
-    void onSchemaEightTheStateIsUnknownAndReportsBeginWithTheMigration() throws SQLException {
-        database.execute("DELETE FROM outbox_schema WHERE version = 9", "ALTER TABLE outbox_report RENAME TO later");
-        Release release;
-        try {
-            release = reporting(Placed.class, Billing.class);
-            assertDelivers(release);
-            assertNoAlarm();
-            assertThat(row(BILLING).shownState()).isEqualTo("unknown");
-        } finally {
-            database.execute(
-                    "ALTER TABLE later RENAME TO outbox_report", "INSERT INTO outbox_schema (version) VALUES (9)");
-        }
-
-        release.node().report();
-
-        assertThat(row(BILLING).shownState()).isEqualTo("ok");
     }
 
     @Test
