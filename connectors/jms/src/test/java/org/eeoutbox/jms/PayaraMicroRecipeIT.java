@@ -110,8 +110,7 @@ class PayaraMicroRecipeIT {
         return War.copy(ServerContract.LOCAL_STARTER, directory)
                 .withLibrary(Classpath.jar(JmsConnector.class.getName()))
                 .withLibrary(Classpath.connectorSupport())
-                .withResource(
-                        "META-INF/microprofile-config.properties", "outbox.defaults=5\noutbox.schema=create\n" + keys);
+                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + keys);
     }
 
     private static void redeploy(PayaraMicro server, War war) throws Exception {

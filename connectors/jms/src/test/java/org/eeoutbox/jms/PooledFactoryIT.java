@@ -59,7 +59,6 @@ class PooledFactoryIT {
             mp.messaging.incoming.parcels.connection-factory=java:/JmsXA
             mp.messaging.incoming.parcels.transaction-timeout=5s
             outbox.consumer.parcels.concurrency=8
-            outbox.consumer.parcels.on-failure=quarantine
             """;
 
     private static AppServer server;

@@ -40,6 +40,7 @@ class KafkaNackOrderIT {
     @ParameterizedTest(name = "concurrent: {0}, commit-strategy: {1}")
     @CsvSource({"false, throttled", "true, throttled", "false, latest", "true, latest"})
     void theNackedEventPrecedesItsSuccessorsAfterARestart(boolean concurrent, String commits) throws Exception {
+        Pause.createTables();
         BROKER.createTopic(topic, 1);
         publish(5);
         Map<String, String> settings = new HashMap<>(

@@ -25,12 +25,13 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.nodes.Node.Step;
 import org.eeoutbox.testing.internal.RelayContainer;
 
-/** One test's topic of two partitions, and the nodes that consume it through outbox-kafka in a group of the same name. */
+/** One test's topic of two partitions, and the nodes that consume it through outbox-kafka in a group of the same name. No call times out, so a test can hold one for as long as it needs. */
 final class KafkaNodes implements AutoCloseable {
 
     final String topic = "steps-" + UUID.randomUUID();
     final Map<String, String> settings = new HashMap<>(Map.of(
             "outbox.relay", "off",
+            "outbox.consumer.steps.timeout", "off",
             "outbox.attempts.min-delay", "50ms",
             "outbox.attempts.max-delay", "200ms"));
 
@@ -45,6 +46,7 @@ final class KafkaNodes implements AutoCloseable {
 
     KafkaNodes(KafkaBroker broker, Consumer<String> createTopic) {
         this.broker = broker;
+        Pause.createTables();
         createTopic.accept(topic);
         admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()));
         producer = producer(Map.of());

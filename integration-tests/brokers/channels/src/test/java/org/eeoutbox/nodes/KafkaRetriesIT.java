@@ -29,6 +29,7 @@ class KafkaRetriesIT {
 
     @Test
     void aDayLongWaitKeepsItsOffsetAndDelaysNeitherOtherAggregatesNorAStop() throws Exception {
+        kafka.settings.put("outbox.consumer.steps.on-failure", "retry");
         kafka.settings.put("outbox.consumer.steps.concurrency", "1");
         kafka.publish(0, "a", 1, 3);
         kafka.publish(0, "b", 1, 1);

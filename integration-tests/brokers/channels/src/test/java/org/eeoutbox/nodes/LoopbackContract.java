@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * An application consumes its own channel through a broker whose connector disconnects during a pause. The consumer has no inbox,
- * so each repeated call shows.
+ * so each repeated call shows. Its channel does not park, since a pause would otherwise park the events instead.
  */
 abstract class LoopbackContract {
 
@@ -26,7 +26,10 @@ abstract class LoopbackContract {
     static final int BLOCKED = 12;
 
     final String destination = "steps-" + UUID.randomUUID();
-    final Map<String, String> settings = new HashMap<>(Map.of("outbox.channels", "steps"));
+    final Map<String, String> settings = new HashMap<>(Map.of(
+            "outbox.channels", "steps",
+            "outbox.consumer.steps.on-failure", "retry",
+            "outbox.consumer.steps.timeout", "off"));
 
     /** The numbers of the events whose calls have succeeded. */
     final List<Integer> calls = new CopyOnWriteArrayList<>();
@@ -93,7 +96,7 @@ abstract class LoopbackContract {
     }
 
     final void startNode() {
-        node = new Node(true, settings, (any, step) -> work(step.number()), Pause.class);
+        node = new Node(true, settings, (any, step) -> work(step.number()));
     }
 
     private void work(int number) {

@@ -40,9 +40,10 @@ final class Node implements AutoCloseable {
     private final SeContainer container;
     private final org.eeoutbox.relay.node.Node node;
 
-    /** Only the first node applies the settings; the others share them. */
+    /** Only the first node applies the settings; the others share them. Call {@link Pause#createTables} first. */
     Node(boolean first, Map<String, String> settings, BiConsumer<Node, Step> work, Class<?>... moreBeans) {
-        Class<?>[] beans = Stream.concat(Stream.of(Consumer.class, WithoutInbox.class), Stream.of(moreBeans))
+        Class<?>[] beans = Stream.concat(
+                        Stream.of(Consumer.class, WithoutInbox.class, Pause.class), Stream.of(moreBeans))
                 .toArray(Class<?>[]::new);
         container = first ? RelayContainer.start(settings, beans) : RelayContainer.startAnother(beans);
         container.select(Consumer.class).get().work = step -> work.accept(this, step);

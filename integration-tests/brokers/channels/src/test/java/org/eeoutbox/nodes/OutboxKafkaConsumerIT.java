@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -114,6 +115,29 @@ class OutboxKafkaConsumerIT {
         eventually().until(() -> numbers("slow").contains(30));
         assertThat(numbers("slow")).isEqualTo(upTo(30));
         assertThat(numbers("fast")).isEqualTo(upTo(100));
+    }
+
+    /** Some calls take a little longer, so that any call beside them would overtake. */
+    @Test
+    @Tag("smoke")
+    void recordsWithoutAKeyArriveInTheOrderOfTheirPartitionByDefault() throws Exception {
+        kafka.settings.put("outbox.consumer.steps.slow-after", "1h");
+        try (var producer = kafka.producer(Map.of())) {
+            for (int number = 1; number <= 200; number++) {
+                byte[] value = kafka.record(0, new Step("keyless", number), 0).value();
+                producer.send(new ProducerRecord<>(kafka.topic, 0, null, value)).get();
+            }
+        }
+
+        kafka.start(step -> {
+            if (step.number() % 5 == 1) {
+                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+            }
+            effects.add(step);
+        });
+
+        eventually().until(() -> kafka.committed(0) == 200);
+        assertThat(numbers("keyless")).isEqualTo(upTo(200));
     }
 
     /** Its keys have no {@code toString}. */

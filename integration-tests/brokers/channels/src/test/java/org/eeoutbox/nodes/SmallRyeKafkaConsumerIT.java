@@ -50,8 +50,11 @@ class SmallRyeKafkaConsumerIT {
     private static Admin admin;
 
     private final String topic = "steps-" + UUID.randomUUID();
-    private final Map<String, String> settings = new HashMap<>(
-            Map.of("outbox.relay", "off", "outbox.attempts.min-delay", "50ms", "outbox.attempts.max-delay", "200ms"));
+    private final Map<String, String> settings = new HashMap<>(Map.of(
+            "outbox.relay", "off",
+            "outbox.consumer.steps.timeout", "off",
+            "outbox.attempts.min-delay", "50ms",
+            "outbox.attempts.max-delay", "200ms"));
     private final List<Node> nodes = new ArrayList<>();
     private final List<Step> effects = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -85,6 +88,7 @@ class SmallRyeKafkaConsumerIT {
 
     @BeforeEach
     void createTopic() {
+        Pause.createTables();
         broker.createTopic(topic, 2);
         Map.of(
                         "connector",
@@ -235,6 +239,7 @@ class SmallRyeKafkaConsumerIT {
 
     @Test
     void aPoisonRecordIsReportedAsAStallUntilItSucceeds() {
+        settings.put("outbox.consumer.steps.on-failure", "retry");
         settings.put("outbox.consumer.steps.slow-after", "100ms");
         AtomicBoolean broken = new AtomicBoolean(true);
         send(records(0, 2, 0));

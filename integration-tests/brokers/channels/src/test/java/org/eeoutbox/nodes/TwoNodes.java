@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two nodes consume one destination. An event's first successful call counts as its effect, as with the inbox. */
+/**
+ * Two nodes consume one destination without parking, so that the broker keeps every unfinished event. An event's first successful
+ * call counts as its effect, as with the inbox.
+ */
 abstract class TwoNodes {
 
     static final String INCOMING = "mp.messaging.incoming.steps.";
@@ -42,6 +45,8 @@ abstract class TwoNodes {
     final String destination = "steps-" + UUID.randomUUID();
     final Map<String, String> settings = new HashMap<>(Map.of(
             "outbox.relay", "off",
+            "outbox.consumer.steps.on-failure", "retry",
+            "outbox.consumer.steps.timeout", "off",
             "outbox.attempts.min-delay", "50ms",
             "outbox.attempts.max-delay", "200ms"));
 
@@ -223,15 +228,11 @@ abstract class TwoNodes {
     }
 
     private Node newNode(boolean first, BiConsumer<Node, Step> work) {
-        return new Node(
-                first,
-                settings,
-                (node, step) -> {
-                    working.add(node);
-                    work.accept(node, step);
-                    calls.add(step);
-                },
-                Pause.class);
+        return new Node(first, settings, (node, step) -> {
+            working.add(node);
+            work.accept(node, step);
+            calls.add(step);
+        });
     }
 
     private void failIf(boolean condition) {

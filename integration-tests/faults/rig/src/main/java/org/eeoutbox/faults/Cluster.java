@@ -83,7 +83,7 @@ final class Cluster implements AutoCloseable {
     }
 
     void start(DatabaseProduct product, BrokerKind kind) throws SQLException {
-        Map<String, String> common = prepare(product);
+        Map<String, String> common = new HashMap<>(prepare(product));
         List<TcpProxy> ways = new ArrayList<>();
         BrokerOptions.ProxyStarter startProxy = port -> {
             TcpProxy proxy = opened(new TcpProxy(port));
@@ -95,6 +95,9 @@ final class Cluster implements AutoCloseable {
         // Only SmallRye's Kafka connector can pass a ConsumerRecord.
         String consumer = kind == BrokerKind.KAFKA ? "entries" : "typed-entries";
         Map<String, String> incoming = new HashMap<>(chained ? Map.of(consumer, Workload.LEDGER) : Map.of());
+        if (chained && kind != BrokerKind.KAFKA) {
+            common.put("outbox.consumer." + consumer + ".concurrency", Consumers.OTHER_CONCURRENCY);
+        }
         if (consumers.areDeployed()) {
             incoming.put(Consumers.LOOPBACK, Workload.LEDGER);
             common.putAll(Consumers.connectorProperties(kind));

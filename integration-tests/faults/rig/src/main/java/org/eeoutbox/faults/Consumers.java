@@ -43,6 +43,9 @@ record Consumers(
 
     static final int ATTEMPTS = 3;
 
+    /** For the typed consumers of the other channels, so that the faults also meet calls that overlap. */
+    static final String OTHER_CONCURRENCY = "4";
+
     /** The incoming channel through which the application reads its own ledger from a broker. */
     static final String LOOPBACK = Workload.LEDGER + "-loopback";
 
@@ -57,12 +60,12 @@ record Consumers(
         return areDeployed() && !"retry".equals(onFailure);
     }
 
-    /** On each node. A local channel has the relay's two workers by default. */
+    /** On each node. */
     int callsAtOnce() {
-        return concurrency != null ? concurrency : local ? 2 : 1;
+        return concurrency != null ? concurrency : 1;
     }
 
-    /** Whether other aggregates have to go on. By default, a broker's channel processes one event at a time. */
+    /** Whether other aggregates have to go on. Without parking or a concurrency, a broker's channel processes one event at a time. */
     boolean areIsolated() {
         return local || concurrency != null || parkEvents();
     }
@@ -91,6 +94,9 @@ record Consumers(
         }
         if (batchSize != null) {
             properties.put(prefix + "batch-size", batchSize.toString());
+        }
+        if (local) {
+            properties.put("outbox.consumer." + Workload.NOTES + ".concurrency", OTHER_CONCURRENCY);
         }
         if (batchSize != null && local) {
             properties.put("outbox.consumer." + Workload.NOTES + ".batch-size", batchSize.toString());

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
@@ -82,7 +81,6 @@ final class Node implements AutoCloseable {
                 .port(port)
                 .jvmArgument("-Xmx300m")
                 .quickStart()
-                .systemProperty("outbox.defaults", Setting.DEFAULTS.max())
                 .library(product.driverJar())
                 .jdbcResource(resource);
         messaging.forEach(builder::systemProperty);

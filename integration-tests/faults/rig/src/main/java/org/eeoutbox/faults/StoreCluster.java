@@ -20,7 +20,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.KafkaBroker;
@@ -82,7 +81,6 @@ final class StoreCluster {
                     .directory(directory.resolve("node-" + i))
                     .jvmArgument("-Xmx300m")
                     .quickStart()
-                    .systemProperty("outbox.defaults", Setting.DEFAULTS.max())
                     .library(DatabaseProduct.POSTGRESQL.driverJar())
                     .systemProperty("stores.count", Integer.toString(tenants.size()))
                     .systemProperty("kafka.bootstrap.servers", broker.bootstrapServers())

@@ -4,7 +4,6 @@ import java.io.File;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.Classpath;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -17,7 +16,6 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 public final class TestWar {
 
     private static final String LIBRARIES = "outbox.tests.war-libraries";
-    private static final String DEFAULTS = "outbox.defaults";
     private static final String KAFKA = "outbox.tests.kafka";
 
     private static final String RESOURCES = """
@@ -49,18 +47,11 @@ public final class TestWar {
      */
     public TestWar(String name) {
         archive = ShrinkWrap.create(WebArchive.class, name).addClass(TestDatabase.class);
-        config.put(DEFAULTS, Setting.DEFAULTS.max());
         dataSource(Server.current().dataSource());
         for (String type :
                 new String[] {"org.assertj.core.api.Assertions", "org.awaitility.Awaitility", "org.hamcrest.Matcher"}) {
             archive.addAsLibrary(Classpath.jar(type).toFile());
         }
-    }
-
-    /** Leaves out {@code outbox.defaults}, which otherwise selects the newest set. */
-    public TestWar withoutDefaultsKey() {
-        config.remove(DEFAULTS);
-        return this;
     }
 
     /**

@@ -32,7 +32,6 @@ record BacklogWar(String libraries, List<String> attributes, List<String> incomi
 
     /** However slow the machine is, the hanging call does not time out, and the poison event is soon tried again. */
     private static final String SETTINGS = """
-            outbox.defaults=5
             outbox.source=urn:backlog
             outbox.schema=create
             outbox.channels=broker,local

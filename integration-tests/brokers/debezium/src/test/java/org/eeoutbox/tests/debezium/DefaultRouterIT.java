@@ -34,18 +34,23 @@ class DefaultRouterIT {
             </persistence>
             """;
 
+    /** No call counts as slow, so that each partition's records take effect in order, whatever their keys. */
     private static final String CONFIG = """
             outbox.schema=create
+            outbox.consumer.slow-after=1h
             mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
             mp.messaging.incoming.orders.connector=outbox-kafka
             mp.messaging.incoming.orders.topic=outbox.event.order
+            mp.messaging.incoming.orders.group.id=billing.orders
             outbox.consumer.orders.id-header=id
             mp.messaging.incoming.typed.connector=outbox-kafka
             mp.messaging.incoming.typed.topic=typed
+            mp.messaging.incoming.typed.group.id=audit.typed
             outbox.consumer.typed.id-header=id
             outbox.consumer.typed.type-header=eventType
             mp.messaging.incoming.converted.connector=outbox-kafka
             mp.messaging.incoming.converted.topics=cloud,plain,binary
+            mp.messaging.incoming.converted.group.id=converted
             outbox.consumer.converted.id-header=id
             """;
 

@@ -99,6 +99,7 @@ class SchemaRegistryIT {
         for (String channel : List.of("orders", "parcels", "payments")) {
             keys.put("outgoing." + channel + ".connector", "outbox-kafka");
             keys.put("outgoing." + channel + ".bootstrap.servers", kafka.bootstrapServers());
+            keys.put("incoming." + channel + "-loopback.group.id", "formats." + channel);
         }
         Map.of("orders", AvroKafkaSerializer.class.getName(), "parcels", ProtobufKafkaSerializer.class.getName())
                 .forEach((channel, serializer) -> {

@@ -39,9 +39,8 @@ class ConsumerRestoreIT {
             kafka.createTopic("orders", 2);
             Shop shop = Shop.create(postgres, "shop");
             Shop billing = Shop.create(postgres, "billing");
-            String config =
-                    "outbox.defaults=3\noutbox.schema=create\nmp.messaging.connector.outbox-kafka.bootstrap.servers="
-                            + kafka.bootstrapServers() + "\nmp.messaging.%s.orders.connector=outbox-kafka";
+            String config = "outbox.schema=create\nmp.messaging.connector.outbox-kafka.bootstrap.servers="
+                    + kafka.bootstrapServers() + "\nmp.messaging.%s.orders.connector=outbox-kafka";
             server.deploy(new ShopWar("shop", shop.jdbcUrl(), config.formatted("outgoing"), List.of(Orders.class))
                     .forPayara(directory));
             Path consumer = new ShopWar(

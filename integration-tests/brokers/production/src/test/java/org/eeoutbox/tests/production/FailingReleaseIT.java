@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
@@ -74,14 +73,13 @@ class FailingReleaseIT {
 
     private Path deploy(PayaraMicro server, String release, Class<?>... further) throws Exception {
         String config = """
-                outbox.defaults=%s
                 outbox.schema=create
                 outbox.source=/shop
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
                 mp.messaging.incoming.orders-loopback.connector=outbox-kafka
                 mp.messaging.incoming.orders-loopback.group.id=shop.orders
-                """.formatted(Setting.DEFAULTS.max(), kafka.bootstrapServers());
+                """.formatted(kafka.bootstrapServers());
         List<Class<?>> classes =
                 new ArrayList<>(List.of(Orders.class, TwoChannels.class, Cancellations.class, Mailer.class));
         classes.addAll(List.of(further));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class FailoverIT {
 
-    private static final String CONFIG = "outbox.defaults=3\noutbox.schema=create";
+    private static final String CONFIG = "outbox.schema=create";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;

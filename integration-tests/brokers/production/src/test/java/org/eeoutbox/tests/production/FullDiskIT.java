@@ -108,8 +108,7 @@ class FullDiskIT {
     private void deploy(Postgres postgres, String channel) throws Exception {
         shop = Shop.create(postgres, "shop");
         server = own(ShopWar.payara(directory).start());
-        String config =
-                channel + "outbox.schema=create\noutbox.attempts.max=1\noutbox.consumer.orders.on-failure=quarantine\n";
+        String config = channel + "outbox.schema=create\noutbox.attempts.max=1\n";
         server.deploy(
                 new ShopWar("shop", shop.jdbcUrl(), config, List.of(Orders.class, Billing.class)).forPayara(directory));
         assertResumes();
@@ -118,7 +117,8 @@ class FullDiskIT {
     private static String settings(KafkaBroker kafka) throws IOException {
         kafka.createTopic("orders", 3);
         return Docs.block("topics/brokers/kafka.md", "Publishing", "properties")
-                .replace("localhost:9092", kafka.bootstrapServers());
+                        .replace("localhost:9092", kafka.bootstrapServers())
+                + "mp.messaging.incoming.orders-loopback.group.id=billing.orders\n";
     }
 
     private void assertResumes() throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The connection of a channel's only worker goes silent while the application runs a long query. */
 class ReadTimeoutIT {
 
-    private static final String CONFIG = "outbox.defaults=2\noutbox.schema=create\noutbox.relay.workers=1";
+    private static final String CONFIG = "outbox.schema=create\noutbox.relay.workers=1";
 
     private final AtomicBoolean losesNextSettlement = new AtomicBoolean();
     private final CompletableFuture<Void> finished = new CompletableFuture<>();

@@ -15,7 +15,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import org.eeoutbox.cli.Outboxctl;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
@@ -103,13 +102,12 @@ class RollingReleaseIT {
 
     private Path deploy(PayaraMicro server, String node, boolean withMailer) throws Exception {
         String config = """
-                outbox.defaults=%s
                 outbox.schema=create
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
                 mp.messaging.incoming.orders-loopback.connector=outbox-kafka
                 mp.messaging.incoming.orders-loopback.group.id=shop.orders
-                """.formatted(Setting.DEFAULTS.max(), kafka.bootstrapServers());
+                """.formatted(kafka.bootstrapServers());
         List<Class<?>> classes = new ArrayList<>(List.of(Orders.class, TwoChannels.class));
         if (withMailer) {
             classes.add(Mailer.class);

@@ -64,7 +64,8 @@ class SecuredKafkaIT {
         Shop shop = Shop.create(postgres, name);
         kafka.createWithAcls(name);
         String outgoing = kafka.settings(login, name);
-        String incoming = outgoing.replace(".outgoing.", ".incoming.").replace("outbox-kafka", consumer + "-kafka");
+        String incoming = outgoing.replace(".outgoing.", ".incoming.").replace("outbox-kafka", consumer + "-kafka")
+                + group("orders", name);
         PayaraMicroBuilder builder =
                 ShopWar.payara(home).systemProperty(SecuredKafka.ALLOWED_URLS, kafka.tokens.url("/token"));
         SecuredKafka.environment().forEach(builder::environment);
@@ -93,6 +94,7 @@ class SecuredKafkaIT {
         Shop shop = Shop.create(postgres, name);
         kafka.createWithAcls(name);
         String settings = kafka.settings("SCRAM", name).replace("127.0.0.1", "localhost")
+                + group("orders-loopback", name)
                 + "mp.messaging.outgoing.orders.ssl.endpoint.identification.algorithm=\n"
                 + "mp.messaging.outgoing.orders.ssl.keystore.location=\n";
         try (PayaraMicro server = ShopWar.payara(home).start()) {
@@ -146,7 +148,12 @@ class SecuredKafkaIT {
 
     private static ShopWar war(String login, String name, Shop shop) throws Exception {
         kafka.createWithAcls(name);
-        return new ShopWar("shop", shop.jdbcUrl(), kafka.settings(login, name), List.of(Orders.class, Billing.class));
+        String settings = kafka.settings(login, name) + group("orders-loopback", name);
+        return new ShopWar("shop", shop.jdbcUrl(), settings, List.of(Orders.class, Billing.class));
+    }
+
+    private static String group(String channel, String topic) {
+        return "mp.messaging.incoming." + channel + ".group.id=billing." + topic + "\n";
     }
 
     private static void assertDelivers(AppServer server, Shop shop) throws Exception {

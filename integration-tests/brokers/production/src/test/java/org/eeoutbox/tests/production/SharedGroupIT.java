@@ -43,7 +43,6 @@ class SharedGroupIT {
             Shop shop = Shop.create(postgres, "shop");
             Shop staging = Shop.create(postgres, "staging");
             String config = """
-                    outbox.defaults=5
                     outbox.schema=create
                     mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
                     mp.messaging.outgoing.orders.connector=outbox-kafka

@@ -46,6 +46,7 @@ class WildFlyKafkaClientIT {
                     mp.messaging.outgoing.orders.bootstrap.servers=%1$s
                     mp.messaging.incoming.orders-loopback.connector=smallrye-kafka
                     mp.messaging.incoming.orders-loopback.topic=orders
+                    mp.messaging.incoming.orders-loopback.group.id=billing.orders
                     mp.messaging.incoming.orders-loopback.bootstrap.servers=%1$s
                     """.formatted(kafka.bootstrapServers());
             ShopWar war = new ShopWar("shop", shop.jdbcUrl(), config, List.of(Orders.class, Billing.class));

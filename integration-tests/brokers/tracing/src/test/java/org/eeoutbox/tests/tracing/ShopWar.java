@@ -27,7 +27,6 @@ record ShopWar(String libraries, String settings) {
     static final String OWN_CONNECTOR = "outbox-connector-support|microprofile-reactive-messaging-api";
 
     private static final String SETTINGS = """
-            outbox.defaults=5
             outbox.source=urn:shop
             outbox.schema=create
             outbox.channels=orders,invoices

@@ -23,6 +23,9 @@ abstract class EarContract extends EarFixture {
     static final String[] CHANGES = {"placed", "paid", "shipped", "reminded"};
     static final int REFUSALS = Order.DEFAULT + 1;
 
+    /** An undeployment has to wait for each of the running calls. */
+    private static final String FOUR_CALLS = "outbox.consumer.charges.concurrency=4\n";
+
     final Enterprise example;
 
     EarContract(Enterprise example, Launcher launcher) {
@@ -59,13 +62,14 @@ abstract class EarContract extends EarFixture {
     @Test
     @Tag("guard")
     void consumersStopBeforeTheEjbsThatTheyCall() throws Exception {
-        undeployUnderLoad("wars_", example.local("outbox.table.prefix=wars_"));
+        undeployUnderLoad("wars_", example.local(FOUR_CALLS + "outbox.table.prefix=wars_"));
     }
 
     @Test
     void consumersStopBeforeTheEjbsOfAnEarWithoutAWar() throws Exception {
         undeployUnderLoad(
-                "jar_", example.local("outbox.table.prefix=jar_").without(".*[.]war|META-INF/application.xml"));
+                "jar_",
+                example.local(FOUR_CALLS + "outbox.table.prefix=jar_").without(".*[.]war|META-INF/application.xml"));
     }
 
     /** The backlog stays behind, so each caller needs tables with a prefix of its own. */

@@ -37,14 +37,4 @@ class QuarkusFailuresIT {
     void alsoOnThePreviousQuarkus() throws IOException {
         assertFailuresAreReported(project().on(QuarkusProject.Lts.PREVIOUS));
     }
-
-    @Test
-    void set3KeepsTheResultOfRelease9() throws IOException {
-        assertThat(project()
-                        .maven(
-                                "test",
-                                "-Dtest=FailuresTest#redWithABrokenConsumer+relayQuarantines*",
-                                "-Doutbox.defaults=3"))
-                .contains("Tests run: 2, Failures: 0, Errors: 0");
-    }
 }

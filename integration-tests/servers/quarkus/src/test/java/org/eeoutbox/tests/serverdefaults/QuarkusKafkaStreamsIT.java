@@ -22,7 +22,6 @@ class QuarkusKafkaStreamsIT {
             quarkus.datasource.db-kind=h2
             quarkus.datasource.jdbc.url=jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1
             quarkus.hibernate-orm.schema-management.strategy=update
-            outbox.defaults=3
             outbox.schema=create
             kafka.security.protocol=SSL
             kafka.ssl.truststore.password=secret

@@ -32,7 +32,6 @@ class QuarkusOidcIT {
             quarkus.datasource.db-kind=h2
             quarkus.datasource.jdbc.url=jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1
             quarkus.hibernate-orm.schema-management.strategy=update
-            outbox.defaults=3
             outbox.schema=create
             quarkus.http.auth.proactive=false
             quarkus.oidc.console.auth-server-url=${quarkus.oidc.auth-server-url}

@@ -50,7 +50,6 @@ final class QuarkusShop implements AutoCloseable {
         settings.add("quarkus.datasource.jdbc.url=" + database.url());
         settings.add("quarkus.datasource.username=" + database.server.user());
         settings.add("quarkus.datasource.password=" + database.server.password());
-        settings.add(Application.NEWEST_DEFAULTS);
         settings.add("kafka.bootstrap.servers=" + kafka.bootstrapServers());
         Stream.of(Channel.values())
                 .flatMap(channel -> channel.settings(false).lines())

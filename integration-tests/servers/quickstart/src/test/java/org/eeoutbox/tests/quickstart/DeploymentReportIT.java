@@ -49,7 +49,7 @@ class DeploymentReportIT {
     private void assertReportsAndRecovers(AppServer server, String deployer) throws Exception {
         War fourMistakes = shop().withClass(Refund.class)
                 .withClass(Statistics.class)
-                .withResource(GettingStarted.CONFIG, "outbox.defaults=5\noutbox.schema=create\noutbox.shards=many");
+                .withResource(GettingStarted.CONFIG, "outbox.schema=create\noutbox.shards=many");
         assertThat(refusal(server, fourMistakes, deployer))
                 .contains(
                         "'outbox.shards' is 'many'",

@@ -22,6 +22,7 @@ class OutboxKafkaIT extends ConnectorContract {
     @Override
     String channelProperties() {
         return """
+                mp.messaging.incoming.orders-loopback.group.id=billing.orders
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.outgoing.orders.bootstrap.servers=127.0.0.1:""" + port;
     }

@@ -51,6 +51,7 @@ class RabbitMqIT extends ConnectorContract {
     @Override
     String channelProperties() {
         return """
+                mp.messaging.incoming.orders-loopback.queue.name=billing.orders
                 mp.messaging.outgoing.orders.connector=outbox-rabbitmq
                 mp.messaging.outgoing.orders.uri=""" + broker.uri();
     }

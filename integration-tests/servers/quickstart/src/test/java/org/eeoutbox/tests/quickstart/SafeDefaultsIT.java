@@ -33,7 +33,7 @@ class SafeDefaultsIT {
     Path directory;
 
     @Test
-    void aRunningApplicationAddsTheKeyAndThenOnlyAPoisonEventNeedsAnOperator() throws Exception {
+    void afterARestartAndAnOutageOnlyAPoisonEventNeedsAnOperator() throws Exception {
         try (KafkaBroker kafka = KafkaBroker.builder().fast().start();
                 Installation local =
                         new Installation(GettingStarted.files().get("src/main/resources/" + GettingStarted.CONFIG));
@@ -41,7 +41,7 @@ class SafeDefaultsIT {
             kafka.createTopic("orders", 3);
             List<Installation> both = List.of(local, remote);
             for (Installation shop : both) {
-                addKeyWithABacklog(shop);
+                restartWithABacklog(shop);
                 shop.order(Courier.POISON, Courier.POISON);
                 shop.sql("INSERT INTO outage VALUES (now())");
                 shop.order(21, 40);
@@ -63,9 +63,8 @@ class SafeDefaultsIT {
         }
     }
 
-    private static void addKeyWithABacklog(Installation shop) throws Exception {
-        assertThat(shop.settings).contains("outbox.defaults=5");
-        shop.start(shop.settings.replaceAll("(?m)^(outbox\\.defaults|.*group\\.id)=.*$", ""));
+    private static void restartWithABacklog(Installation shop) throws Exception {
+        shop.start();
         shop.order(1, 10);
         shop.awaitParcels(10);
         shop.sql("INSERT INTO outage VALUES (now())");
@@ -76,9 +75,8 @@ class SafeDefaultsIT {
                 .isEmpty();
 
         shop.sql("DELETE FROM outage");
-        shop.start(shop.settings);
+        shop.start();
         shop.awaitParcels(20);
-        assertThat(Files.readString(shop.server.log())).contains("OUTBOX-395 Using outbox.defaults=5.");
     }
 
     /** Ends the delays between the attempts that the outage has spared it. */
@@ -106,7 +104,7 @@ class SafeDefaultsIT {
             sql("CREATE TABLE parcel (total int); CREATE TABLE outage (since timestamptz)");
         }
 
-        void start(String config) throws IOException {
+        void start() throws IOException {
             Path folder = Files.createTempDirectory(directory, "shop");
             String unit = GettingStarted.files()
                     .get("src/main/resources/META-INF/persistence.xml")
@@ -118,7 +116,7 @@ class SafeDefaultsIT {
                             jar -> jar.matches("(outbox-kafka|outbox-connector-support|kafka-clients|slf4j).*"))
                     .withClass(Courier.class)
                     .withResource("META-INF/persistence.xml", unit)
-                    .withResource(GettingStarted.CONFIG, config);
+                    .withResource(GettingStarted.CONFIG, settings);
             server = PayaraMicro.builder()
                     .quickStart()
                     .directory(folder)

@@ -35,9 +35,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code auto} lead to another PostgreSQL database, and {@code h2} to one whose driver ignores {@code setReadOnly}.
  */
 class SecondDataSourceIT {
+    /** The circuit breaker would delay the last attempt of each failing event by 15 seconds. */
     private static final String CONFIG = """
             outbox.schema=create
             outbox.payara.auto-commit=jdbc/shop, jdbc/auto
+            outbox.consumer.circuit-breaker=false
             outbox.consumer.inbox.attempts.max=1
             outbox.consumer.plain.attempts.max=1
             outbox.consumer.batch.attempts.max=1
@@ -138,18 +140,19 @@ class SecondDataSourceIT {
         assertRows(inShop, inSecond);
     }
 
+    /** A failing event gets two calls, since the one that parks it uses no attempt. Auto-commit keeps the writes of both. */
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
             inbox | read:legacy write:shop fail                          | 0 | 0
             inbox | write:shop new:read:legacy,write:shop,fail           | 0 | 0
             inbox | new:write:legacy,fail                                | 0 | 0
             inbox | write:xa write:shop fail                             | 0 | 0
-            inbox | write:auto write:shop fail                           | 0 | 1
+            inbox | write:auto write:shop fail                           | 0 | 2
             plain | read:legacy write:shop fail                          | 0 | 0
             plain | read:legacy native fail                              | 0 | 0
             plain | hold:legacy read:legacy write:shop fail              | 0 | 0
             plain | function:legacy write:legacy fail                    | 0 | 0
-            plain | write:auto write:shop fail                           | 0 | 1
+            plain | write:auto write:shop fail                           | 0 | 2
             batch | read:legacy write:shop fail                          | 0 | 0
             """)
     void rollsBack(String channel, String steps, int inShop, int inSecond) throws Exception {

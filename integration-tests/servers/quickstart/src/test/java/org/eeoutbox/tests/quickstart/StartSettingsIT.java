@@ -3,9 +3,7 @@ package org.eeoutbox.tests.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.AutoClose;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the start reports about the settings on Payara, which expands references differently from SmallRye Config. */
 class StartSettingsIT {
@@ -27,44 +27,37 @@ class StartSettingsIT {
         server = PayaraMicro.builder().quickStart().directory(home).autodeploy().start();
     }
 
-    @Test
-    void withoutASetOfDefaultsItWarnsOnce() throws IOException {
-        assertThat(warningsWith(""))
-                .singleElement()
-                .asString()
-                .contains("OUTBOX-116", "parking and timeouts", "outbox.defaults=1");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "outbox.defaults=5"})
+    void theDefaultsDeployWithoutAWarning(String settings) throws IOException {
+        assertThat(logOfStart(settings, true).lines())
+                .anyMatch(line -> line.contains("OUTBOX-395"))
+                .noneMatch(line -> line.contains("WARNING") && line.contains("org.eeoutbox.config"));
     }
 
     @Test
-    void anExplicitFirstSetIsSilent() throws IOException {
-        assertThat(warningsWith("outbox.defaults=1")).isEmpty();
+    void anotherSetOfDefaultsFailsTheStart() throws IOException {
+        assertThat(logOfStart("outbox.defaults=1", false)).contains("'outbox.defaults' is '1'", "CHANGELOG.md");
     }
 
     @Test
-    void anEmptyReferenceDeploysOnSet3() throws IOException {
-        assertThat(warningsWith("outbox.defaults=3\noutbox.testing.database.password=a${}b"))
-                .singleElement()
-                .asString()
-                .contains("OUTBOX-115", "a reference without a name");
+    void anEmptyReferenceFailsTheStart() throws IOException {
+        assertThat(logOfStart("outbox.testing.database.password=a${}b", false)).contains("a reference without a name");
     }
 
     @Test
-    void aReferenceThatIsNotClosedDeploysOnSet4() throws IOException {
-        assertThat(warningsWith("outbox.defaults=4\noutbox.source=${STAGE.orders"))
-                .singleElement()
-                .asString()
-                .contains("OUTBOX-115", "closing '}'");
+    void aReferenceThatIsNotClosedFailsTheStart() throws IOException {
+        assertThat(logOfStart("outbox.source=${STAGE.orders", false)).contains("closing '}'");
     }
 
-    private List<String> warningsWith(String settings) throws IOException {
+    private String logOfStart(String settings, boolean succeeds) throws IOException {
         War war = War.copy(GettingStarted.LOCAL_WAR, directory)
                 .withResource(GettingStarted.CONFIG, "outbox.schema=create\n" + settings);
-        int before = Files.readAllLines(server.log()).size();
-        server.deploy(war.path());
+        int before = server.logText().length();
+        boolean deployed = server.tryDeploy(war.path());
         server.undeploy(war.path());
-        return Files.readAllLines(server.log()).stream()
-                .skip(before)
-                .filter(line -> line.contains("WARNING") && line.contains("org.eeoutbox.config"))
-                .toList();
+        String log = server.logText().substring(before);
+        assertThat(deployed).as("deployed, with the log%n%s", log).isEqualTo(succeeds);
+        return log;
     }
 }

@@ -30,6 +30,7 @@ class TwoWarsIT {
         try (RabbitMqBroker broker = RabbitMqBroker.startIn(directory.resolve("broker"))) {
             String config = """
                     outbox.schema=create
+                    mp.messaging.incoming.orders-loopback.queue.name=billing.orders
                     mp.messaging.outgoing.orders.connector=outbox-rabbitmq
                     mp.messaging.outgoing.orders.uri=""" + broker.uri();
             Path shop = withConnectors(War.copy(GettingStarted.LOCAL_WAR, directory), config);

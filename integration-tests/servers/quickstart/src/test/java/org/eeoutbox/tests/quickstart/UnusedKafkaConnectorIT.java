@@ -82,8 +82,6 @@ class UnusedKafkaConnectorIT {
                 .withResource(
                         "META-INF/persistence.xml",
                         GettingStarted.files().get("src/main/resources/META-INF/persistence.xml"))
-                .withResource(
-                        "META-INF/microprofile-config.properties",
-                        "outbox.defaults=1\noutbox.schema=create\noutbox.relay=" + relay);
+                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\noutbox.relay=" + relay);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WaitingStartupIT {
 
-    /** It did so in release 7. WildFly runs no timer while it boots, so there it never has. */
+    /** Not on WildFly, which runs no timer while it boots. */
     @Test
     void anObserverThatWaitsForAConsumerFinishes(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {

@@ -136,6 +136,7 @@ class ZstdIT {
                         mp.messaging.outgoing.orders.connector=outbox-kafka
                         mp.messaging.outgoing.orders.compression.type=zstd
                         mp.messaging.incoming.orders-loopback.connector=outbox-kafka
+                        mp.messaging.incoming.orders-loopback.group.id=billing.orders
                         """.formatted(broker.bootstrapServers()));
     }
 }

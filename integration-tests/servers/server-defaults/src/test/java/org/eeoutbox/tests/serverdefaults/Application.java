@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.lab.War;
@@ -29,8 +28,6 @@ final class Application {
     private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
             + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')"
             + " + (SELECT count(*) FROM outbox_quarantine WHERE channel LIKE '%1$s@%%')";
-
-    static final String NEWEST_DEFAULTS = "outbox.defaults=" + Setting.DEFAULTS.max();
 
     static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -91,7 +88,7 @@ final class Application {
                         "META-INF/microprofile-config.properties",
                         Stream.of(Channel.values())
                                 .map(channel -> channel.settings(batches))
-                                .collect(Collectors.joining("", NEWEST_DEFAULTS + "\n", "")));
+                                .collect(Collectors.joining()));
         try (Stream<Path> files = Files.list(Path.of("target/test-classes", PACKAGE.replace('.', '/')))) {
             for (String file : files.map(each -> each.getFileName().toString()).toList()) {
                 if (!file.contains("$")) {

@@ -54,7 +54,6 @@ class BatchedIncrementsIT {
         database = new Database(postgres, "habits");
         War war = War.create(directory.resolve("habits.war"))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
-                .withResource("META-INF/microprofile-config.properties", Application.NEWEST_DEFAULTS)
                 .withResource("META-INF/persistence.xml", Application.UNIT.formatted(DATA_SOURCE, ""))
                 .withClass(Desk.class)
                 .withClass(Audits.class)

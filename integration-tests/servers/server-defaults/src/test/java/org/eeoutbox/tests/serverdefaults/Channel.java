@@ -92,6 +92,10 @@ enum Channel {
         if (this == DUPLICATES || this == CONFLICTS) {
             settings.append(prefix).append("attempts.max=1\n");
         }
+        // Their calls have to compete for the singleton's lock.
+        if (this == SINGLETON || this == CALLS_SINGLETON) {
+            settings.append(prefix).append("concurrency=4\n");
+        }
         // A busy machine must not break up batches or cause warnings. These three are about the default.
         if (this != AFTER_SUCCESS && this != SINGLETON && this != CALLS_SINGLETON) {
             settings.append(prefix).append("slow-after=1min\n");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An application's own CDI and JPA habits, on the newest defaults and the servers' default pools. It needs Debian's libfaketime. */
+/** An application's own CDI and JPA habits, on the defaults of the outbox and of the servers' pools. It needs Debian's libfaketime. */
 class HabitsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -221,7 +221,6 @@ class HabitsIT {
     private Path war(String dataSource) throws IOException {
         return War.create(directory.resolve("habits.war"))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
-                .withResource("META-INF/microprofile-config.properties", Application.NEWEST_DEFAULTS)
                 .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""))
                 .withClass(Audits.class)
                 .withClass(Desk.class)

@@ -111,7 +111,6 @@ class LifecycleIT {
     private War war(String name, String dataSource) throws IOException {
         return War.create(directory.resolve(name))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
-                .withResource("META-INF/microprofile-config.properties", Application.NEWEST_DEFAULTS)
                 .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""));
     }
 
@@ -124,6 +123,8 @@ class LifecycleIT {
 
     private void redeployUnderLoad(AppServer server) throws IOException {
         Path war = war("ledger.war", "jdbc/ledger")
+                // A stop has to wait for each of the running calls.
+                .withResource("META-INF/microprofile-config.properties", "outbox.consumer.charges.concurrency=4")
                 .withClass(Bookkeeper.class)
                 .withClass(Ledger.class)
                 .withClass(FirstCharges.class)

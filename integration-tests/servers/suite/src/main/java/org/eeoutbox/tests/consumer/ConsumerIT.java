@@ -6,7 +6,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 
-/** Typed consumers on the newest defaults, which park a failing event. */
+/** Typed consumers on the defaults, which park a failing event. */
 @NullMarked
 @ArquillianTest
 @Tag("smoke-wildfly")

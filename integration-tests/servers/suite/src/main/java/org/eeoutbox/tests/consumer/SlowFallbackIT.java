@@ -124,7 +124,6 @@ public class SlowFallbackIT {
                 .classes(SlowFallbackIT.class, Calls.class, Publishing.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
-                .config("outbox.consumer.dues.concurrency", "1")
                 .build();
     }
 

@@ -26,7 +26,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.KafkaTopic;
@@ -62,7 +61,6 @@ class MinimalConfigurationIT {
             test.connector=<connector>
             outbox.channels=env-minimal
             <keys>
-            outbox.defaults=<defaults>
             outbox.schema=Create
             outbox.relay.heartbeat=500ms
             outbox.relay.max-hold=5s
@@ -86,12 +84,10 @@ class MinimalConfigurationIT {
         String file = "\uFEFF"
                 + PROPERTIES
                         .replace("<connector>", Server.current().kafkaChannel().getOrDefault("connector", ""))
-                        .replace("<defaults>", Setting.DEFAULTS.max())
                         .replace("<keys>", AesGcmProtector.KEYS_KEY + "=" + KEYS)
                         .replace("<shipped>", Minimal.Shipped.class.getName())
                         .replace("\n", " \r\n");
         return new TestWar()
-                .withoutDefaultsKey()
                 .outbox()
                 .classes(Minimal.class, KafkaTopic.class)
                 .unit(Server.current().dataSource())

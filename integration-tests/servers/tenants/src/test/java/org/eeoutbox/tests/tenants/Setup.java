@@ -41,15 +41,19 @@ record Setup(Style style, Set<Option> options) {
             </persistence>
             """;
 
-    /** Failing events of 'orders' are parked, and those of 'imports' retried in place. No test outlasts the attempts. */
+    /**
+     * Failing events of 'orders' are parked, and those of 'imports' retried in place. No test outlasts the attempts. On 'orders', the calls
+     * of different tenants overlap.
+     */
     private static final String SETTINGS = """
             shop.tenants=acme,globex
             outbox.schema=create
             outbox.attempts.max=1000
             outbox.attempts.min-delay=500ms
             outbox.attempts.max-delay=2s
-            outbox.consumer.orders.on-failure=quarantine
+            outbox.consumer.orders.concurrency=4
             outbox.inbox.billing.order=reject
+            outbox.consumer.imports.on-failure=retry
             outbox.consumer.imports.batch-size=20
             outbox.consumer.imports.slow-after=1min
             """;

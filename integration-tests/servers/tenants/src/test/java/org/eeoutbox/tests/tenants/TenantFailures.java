@@ -26,6 +26,8 @@ import org.eeoutbox.tests.tenants.app.TenantLogins;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One tenant fails on WildFly and PostgreSQL, and the others go on. A single attempt would quarantine an event. */
 abstract class TenantFailures {
@@ -177,9 +179,14 @@ abstract class TenantFailures {
         awaitInvoices(Map.of("acme", 300, "globex", 100));
     }
 
-    @Test
-    void tableLocksInTwoDatabasesLeaveThreadsForAThirdTenant() throws IOException, SQLException {
-        deploy("TableLocks", Setup.of(Style.DATABASE), "acme,globex,initech", war -> {});
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void tableLocksInTwoDatabasesLeaveThreadsForAThirdTenant(int concurrency) throws IOException, SQLException {
+        deploy(
+                "TableLocks" + concurrency,
+                Setup.of(Style.DATABASE),
+                "acme,globex,initech",
+                war -> change(war, SETTINGS, text -> text.replace("concurrency=4", "concurrency=" + concurrency)));
         try (Connection acme = lock("acme");
                 Connection globex = lock("globex")) {
             fire("orders", "acme", 40);
@@ -242,7 +249,7 @@ abstract class TenantFailures {
     void othersPassARemovedTenantsRecordOnceItIsRetired() throws IOException {
         deploy("Removed", Setup.of(Style.DATABASE, Setup.Option.KAFKA), "acme,globex", war -> {
             addCatalogue(war);
-            change(war, SETTINGS, text -> text.replace("outbox.consumer.orders.on-failure=quarantine", ""));
+            change(war, SETTINGS, text -> text.replace("orders.concurrency=4", "orders.on-failure=retry"));
         });
         app.produce(app.newOrder(), 1, Map.of("ce_outboxtenant", "initech"));
         fire("orders", "acme", 2);

@@ -57,7 +57,8 @@ class WildFlyRefusalIT {
                 .exportTo(war.toFile(), true);
         try {
             await().atMost(PATIENCE).until(() -> Files.exists(failed));
-            assertThat(logged("The database lacks \"nowhere schema\"")).isNotEmpty();
+            assertThat(logged("The database lacks the outbox tables, such as \"nowhere event\""))
+                    .isNotEmpty();
             await().atMost(PATIENCE)
                     .during(SOME_TIMERS)
                     .until(() -> logged("RelayTimer").stream().noneMatch(line -> line.contains("WFLYEJB0020")));

@@ -107,6 +107,7 @@ class DeploymentErrorsIT {
         add("strict", capture(unit("sound", MAPPING)).classes(Fluent.class));
 
         add("value", capture(unit("sound", MAPPING)).config("outbox.shards", "many"));
+        add("defaults", capture(unit("sound", MAPPING)).config("outbox.defaults", "4"));
         add("tables", capture(unit("tables", MAPPING)));
         add("index", capture(unit("no_index", MAPPING)));
         add("source", capture(unit("sound", MAPPING)).config("outbox.relay.datasource", "jdbc/tables"));
@@ -141,10 +142,11 @@ class DeploymentErrorsIT {
             sensitive  | Secret.iban is marked @Sensitive, but no encryption is configured. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
-            tables     | The database lacks outbox_schema, outbox_event,
+            defaults   | 'outbox.defaults' is '4'; it must be 5 or absent
+            tables     | The database lacks the outbox tables, such as outbox_event: run 'outboxctl schema migrate' as the owner of the schema, or set outbox.schema=create
             index      | The database lacks outbox_event_claim. Create them as defined in META-INF/outbox/ddl
             source     | outbox.relay.datasource points to a different outbox than the persistence unit's data source, or to none
-            older      | The outbox tables have schema version 1; this release needs 2
+            older      | The outbox tables have schema version 1, and this release needs 10: run 'outboxctl schema migrate'
             shards     | The channel 'orders' has 4 shards in the database, and outbox.shards is 8
             noslot     | 'outbox.external.slot' is ''; with 'outbox.relay=external' it must be the name of the replication slot
             relay      | 'outbox.relay' is 'on'; it must be 'polling', 'off' or 'external'.

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class SharedJarIT {
 
-    private static final String PASTED = "\u00A0\u00A0outbox.defaults=3\noutbox.messaging.strict\u200B=\u00A0true\n";
+    private static final String PASTED = "\u00A0\u00A0outbox.never-fired=" + SharedEvents.class.getName()
+            + "\noutbox.messaging.strict\u200B=\u00A0true\n";
 
     @Test
     void deploysWithTheSettingsOfItsOwnClassOnly() throws Exception {
         Path folder = Lab.temporaryFiles();
-        WebArchive service = war().withoutDefaultsKey()
-                .classes(SharingService.class)
+        WebArchive service = war().classes(SharingService.class)
                 .library(ShrinkWrap.create(JavaArchive.class, "events.jar").addClass(SharedEvents.class))
                 .build()
                 .addAsResource(new ByteArrayAsset(PASTED.getBytes(UTF_8)), "META-INF/microprofile-config.properties");
@@ -59,7 +59,7 @@ class SharedJarIT {
             }
             awaitLog(server, "Received Ordered[id=1]");
             String log = Files.readString(server.log());
-            assertThat(log).containsPattern("OUTBOX-395 \\D*3").contains("'nowhere', which has no connector");
+            assertThat(log).contains("'nowhere', which has no connector");
             assertThat(log.lines().filter(line -> line.contains("OUTBOX-110")))
                     .isNotEmpty()
                     .allSatisfy(
@@ -69,10 +69,9 @@ class SharedJarIT {
 
     /** Payara has its own MicroProfile Config, which drops a key that begins with an unset reference, and shortens any other. */
     @Test
-    void set4RefusesMistakesAndRunsAServiceThatFollowsTheAdvice() throws Exception {
+    void refusesMistakesAndRunsAServiceThatFollowsTheAdvice() throws Exception {
         Path folder = Lab.temporaryFiles();
         TestWar variables = war().classes(FallbackService.class)
-                .config("outbox.defaults", "4")
                 .config("outbox.table.schema", "${STAGE}")
                 .config("mp.config.profile", "test")
                 .config("mp.messaging.outgoing.dues.connector", "outbox-kafka")
@@ -107,13 +106,12 @@ class SharedJarIT {
                     .containsPattern("\n\\d\\. Firing .*Charged .* no encryption is configured")
                     .containsPattern("\n\\d\\. Firing .*Shipped .* The channel 'parcels' has no connector")
                     .contains("Call a @Transactional method of another bean")
-                    .doesNotContain("OUTBOX-115", "OUTBOX-343");
+                    .doesNotContain("OUTBOX-343");
         }
     }
 
     private static TestWar withSharedJar(Class<?> service) {
         return war().classes(service)
-                .config("outbox.defaults", "4")
                 .library(ShrinkWrap.create(JavaArchive.class, "events.jar").addClass(SharedEvents.class));
     }
 

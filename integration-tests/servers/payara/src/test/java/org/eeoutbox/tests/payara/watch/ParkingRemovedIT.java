@@ -19,7 +19,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** An application is deployed without {@code on-failure=park}, on tables in which it has left quarantined copies. */
+/** An application is deployed with {@code on-failure=retry}, on tables in which it has left quarantined copies. */
 @NullMarked
 class ParkingRemovedIT {
 

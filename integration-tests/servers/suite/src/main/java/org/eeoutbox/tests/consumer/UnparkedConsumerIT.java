@@ -5,14 +5,17 @@ import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.jspecify.annotations.NullMarked;
 
-/** Typed consumers of a program without {@code outbox.defaults}: nothing is parked, and Kafka groups have derived names. */
+/** Typed consumers whose failing events are retried instead of parked, and whose Kafka groups have derived names. */
 @NullMarked
 @ArquillianTest
-class FirstDefaultsIT extends ConsumerContract {
+class UnparkedConsumerIT extends ConsumerContract {
 
     @Deployment
     static WebArchive war() {
-        return JobWars.jobs().withoutDefaultsKey().build();
+        return JobWars.jobs()
+                .config("outbox.consumer.on-failure", "retry")
+                .config("outbox.messaging.derived-names", "true")
+                .build();
     }
 
     @Override
