@@ -33,7 +33,7 @@ public class Billing {
         bill(event);
     }
 
-    /** Local delivery on a channel that sets no concurrency. */
+    /** Local delivery with four calls at once. */
     @Incoming("default-concurrency")
     @Idempotent("default-concurrency")
     public void defaultConcurrency(@ConsumedEvent(type = TYPE) OrderPlaced event) {
@@ -82,7 +82,7 @@ public class Billing {
         bill(event);
     }
 
-    /** Through outbox-kafka, on a channel that sets no concurrency. */
+    /** Through outbox-kafka, with four calls at once. */
     @Incoming("own-default")
     @Idempotent("own-default")
     public void ownDefault(OrderPlaced event) {

@@ -38,9 +38,9 @@ import picocli.CommandLine.Option;
 
 /** {@code bin/bench consumers}: the {@link Target}s, concurrency and connectors on Kafka, and heap by backlog. */
 @Command(name = "consumers", header = "Throughput and latency of consumers.", description = """
-        Fails if an effect is missing, repeated or out of order. --baseline needs --tables local, for
-        the servers' CPU time per event, or defaults, for their throughput. Its tables:
-          defaults       local and Kafka consumers on the defaults, and
+        Fails if an effect is missing, repeated or out of order. --baseline needs --tables local, and
+        compares the servers' CPU time per event. Its tables:
+          four-calls     local and Kafka consumers at concurrency 4, and
                          Spring Modulith's listeners
           local          local delivery on eight threads, like those listeners
           batches        local delivery with batch-size 50 and 1
@@ -68,7 +68,7 @@ public final class Consumers implements Subcommand {
     private static final String WAR = Checkout.APP + "/target/bench-consumers.war";
     private static final String KAFKA_QUICKSTART = "integration-tests/servers/quickstart";
     private static final List<String> TABLES = List.of(
-            Target.DEFAULTS,
+            Target.FOUR_CALLS,
             "local",
             "kafka",
             "heap",
@@ -119,10 +119,9 @@ public final class Consumers implements Subcommand {
         List<String> paired = tables.stream()
                 .filter(table -> !table.equals(FirstMinute.TABLE))
                 .toList();
-        if (baselineCheckout != null
-                && (paired.isEmpty() || !List.of("local", Target.DEFAULTS).containsAll(paired))) {
+        if (baselineCheckout != null && (paired.isEmpty() || !paired.stream().allMatch("local"::equals))) {
             throw new IllegalArgumentException(
-                    "--baseline needs --tables local or defaults, so that both servers do the same work; only first-minute may be added");
+                    "--baseline needs --tables local, so that both servers do the same work; only first-minute may be added");
         }
     }
 
@@ -156,8 +155,8 @@ public final class Consumers implements Subcommand {
             report.setting(RecordFile.ONLY, "consumers");
             lab.describe(report);
             System.out.println(report.setup());
-            ServerSettings settings = new ServerSettings(lab, Target.variants(selected()), tables);
-            Map<String, String> configuration = settings.own();
+            Map<String, String> configuration =
+                    new ServerSettings(lab, Target.variants(selected()), tables).configuration();
             if (tables.contains(FirstMinute.TABLE)) {
                 System.out.println(new FirstMinute(lab, configuration, backlog(), firstMinute).measure(rounds));
             }
@@ -165,8 +164,7 @@ public final class Consumers implements Subcommand {
                 try (PayaraOutbox server = lab.configured("outbox", configuration);
                         PayaraOutbox baseline = baselineCheckout == null
                                 ? null
-                                : lab.server(
-                                        "baseline", baselineCheckout.resolve(WAR), settings.baseline(configuration));
+                                : lab.server("baseline", baselineCheckout.resolve(WAR), configuration);
                         Producer<String, String> producer = KafkaFeed.producer(lab.kafka())) {
                     server.awaitReady();
                     measure(lab, server, baseline, producer);
@@ -251,7 +249,7 @@ public final class Consumers implements Subcommand {
                 continue;
             }
             Feed feed = variant.readsKafka()
-                    ? new KafkaFeed(producer, variant.topic(), server.database())
+                    ? new KafkaFeed(producer, variant.channel(), server.database())
                     : new LocalFeed(server, effects, variant);
             consumers.put(variant, new MeasuredConsumer(variant.row(), server, feed, effects));
         }
@@ -281,7 +279,7 @@ public final class Consumers implements Subcommand {
     private List<Target> selected() {
         List<Target> targets = new ArrayList<>(Target.selectedBy(tables));
         if (baselineCheckout != null) {
-            targets.addAll(Target.ofBaseline(tables));
+            targets.add(Target.CPU);
         }
         return targets;
     }

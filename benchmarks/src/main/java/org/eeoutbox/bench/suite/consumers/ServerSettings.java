@@ -14,9 +14,8 @@ record ServerSettings(Lab lab, List<Variant> measured, List<String> tables) {
 
     private static final String SMALLRYE = "smallrye-kafka";
 
-    Map<String, String> own() {
+    Map<String, String> configuration() {
         Map<String, String> configuration = new HashMap<>();
-        configuration.put("outbox.defaults", "5");
         List<Variant> variants = Stream.of(Variant.values())
                 .filter(each -> !each.isPeer() && !each.isBaseline())
                 .toList();
@@ -35,15 +34,6 @@ record ServerSettings(Lab lab, List<Variant> measured, List<String> tables) {
         if (tables.contains("connectors")) {
             enable(configuration, Variant.KAFKA.channel(), true);
         }
-        return configuration;
-    }
-
-    /** A baseline may be release 10, which lacks set 5 and the consumer of {@link Variant#KAFKA_DEFAULT}. */
-    Map<String, String> baseline(Map<String, String> own) {
-        Map<String, String> configuration = new HashMap<>(own);
-        configuration.put("outbox.defaults", "4");
-        enable(configuration, Variant.KAFKA_DEFAULT.channel(), false);
-        measured.stream().filter(Variant::isBaseline).forEach(each -> add(configuration, each));
         return configuration;
     }
 

@@ -14,8 +14,7 @@ enum Variant {
     MODULITH("Spring Modulith", ""),
     WITHOUT_INBOX("local, without the inbox", "without-inbox"),
     NAMASTACK("namastack-outbox", ""),
-    BASELINE_DEFAULT("the baseline, local, default concurrency", "default-concurrency"),
-    DEFAULT_CONCURRENCY("local, default concurrency", "default-concurrency"),
+    LOCAL_FOUR_CALLS("local, `concurrency=4`", "default-concurrency"),
     NAMASTACK_WITH_INBOX("namastack-outbox with an inbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
     BASELINE("the baseline, local", "outbox"),
@@ -23,8 +22,7 @@ enum Variant {
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
-    BASELINE_KAFKA_DEFAULT("the baseline, Kafka, default concurrency", "own-single"),
-    KAFKA_DEFAULT("Kafka, default concurrency", "own-default"),
+    KAFKA_FOUR_CALLS("Kafka, `concurrency=4`", "own-default"),
     KAFKA("Kafka", "own"),
     KAFKA_BATCHED("Kafka, `batch-size=50`", "own-batched");
 
@@ -56,25 +54,20 @@ enum Variant {
     }
 
     boolean isBaseline() {
-        return this == BASELINE || this == BASELINE_DEFAULT || this == BASELINE_KAFKA_DEFAULT;
+        return this == BASELINE;
     }
 
     boolean readsKafka() {
-        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_DEFAULT || this == BASELINE_KAFKA_DEFAULT;
+        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_FOUR_CALLS;
     }
 
     boolean isLocalChannel() {
         return !isPeer() && !readsKafka();
     }
 
-    String topic() {
-        return isBaseline() ? "baseline-" + channel : channel;
-    }
-
-    /** 0 if the channel sets none. */
     private int concurrency() {
         return switch (this) {
-            case DEFAULT_CONCURRENCY, KAFKA_DEFAULT, BASELINE_DEFAULT, BASELINE_KAFKA_DEFAULT -> 0;
+            case LOCAL_FOUR_CALLS, KAFKA_FOUR_CALLS -> 4;
             default -> readsKafka() ? KAFKA_THREADS : LOCAL_THREADS;
         };
     }
@@ -87,10 +80,9 @@ enum Variant {
     void configure(Lab lab, Map<String, String> configuration) {
         String prefix = "outbox.consumer." + channel + ".";
         if (readsKafka()) {
-            configuration.putAll(KafkaFeed.channel(lab, channel, topic(), "outbox-kafka"));
+            configuration.putAll(KafkaFeed.channel(lab, channel, channel, "outbox-kafka"));
         }
-        configuration.compute(
-                prefix + "concurrency", (key, old) -> concurrency() == 0 ? null : Integer.toString(concurrency()));
+        configuration.put(prefix + "concurrency", Integer.toString(concurrency()));
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {
             configuration.put(prefix + "batch-size", "50");
         }

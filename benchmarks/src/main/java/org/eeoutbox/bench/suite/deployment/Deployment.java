@@ -69,7 +69,6 @@ public final class Deployment {
     public static Path onKafka(War war, Lab lab, String topic) throws IOException {
         lab.kafka().createTopic(topic, 1);
         war.withResource("META-INF/microprofile-config.properties", """
-                outbox.defaults=5
                 outbox.schema=create
                 mp.messaging.outgoing.orders.connector=outbox-kafka
                 mp.messaging.outgoing.orders.bootstrap.servers=%s

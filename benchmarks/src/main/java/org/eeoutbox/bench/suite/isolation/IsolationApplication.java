@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.eeoutbox.bench.cli.Checkout;
 import org.eeoutbox.bench.contenders.Database;
-import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.JdbcResource;
@@ -35,15 +34,15 @@ final class IsolationApplication {
 
     static final Path CLASSES = Path.of("benchmarks/app/target/bench-isolation.war");
 
-    /** A version that lacks a key warns about it, and goes on. The outage's four attempts last 6 to 12 seconds. */
+    /** Each channel makes four calls at once. The outage's four attempts last 6 to 12 seconds. */
     private static final String SETTINGS = """
+            outbox.consumer.concurrency=4
             outbox.consumer.retry1.on-failure=retry
             outbox.consumer.retry2.on-failure=retry
             outbox.consumer.retry3.on-failure=retry
             outbox.consumer.retry4.on-failure=retry
             outbox.consumer.batched.batch-size=50
             outbox.consumer.slow@payments.park-slower-than=500ms
-            outbox.consumer.outage@payments.circuit-breaker=true
             outbox.consumer.outage.attempts.max=4
             outbox.consumer.outage.attempts.min-delay=4s
             outbox.consumer.outage.attempts.max-delay=4s
@@ -65,9 +64,9 @@ final class IsolationApplication {
                 """);
         directory =
                 Files.createDirectories(Path.of("benchmarks/target/run", name).toAbsolutePath());
-        // Another checkout may be release 10, which lacks set 5.
-        String defaults = checkout.equals(IsolationBenchmark.THIS_CHECKOUT) ? Setting.DEFAULTS.max() : "4";
-        String settings = "outbox.defaults=" + defaults + "\n" + SETTINGS + moreSettings;
+        // Another checkout may be release 13, which needs the key.
+        String defaults = checkout.equals(IsolationBenchmark.THIS_CHECKOUT) ? "" : "outbox.defaults=5\n";
+        String settings = defaults + SETTINGS + moreSettings;
         war = War.copy(CLASSES, directory)
                 .withResource("META-INF/microprofile-config.properties", settings)
                 .withLibrariesOf(checkout.resolve(Checkout.QUICKSTART_WAR), jar -> true)

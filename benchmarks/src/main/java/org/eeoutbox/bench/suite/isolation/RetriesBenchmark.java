@@ -19,7 +19,7 @@ import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Postgres;
 import org.jspecify.annotations.NullMarked;
 
-/** The rows of {@code bin/bench isolation} in which healthy events compete with many failing retries, on the newest defaults. */
+/** The rows of {@code bin/bench isolation} in which healthy events compete with many failing retries. */
 @NullMarked
 record RetriesBenchmark(Postgres postgres, KafkaBroker broker, int parked) {
 

@@ -15,9 +15,7 @@ class TargetTest {
     void onlyTheConsumersOfTheSelectedRatiosAreMeasured() {
         assertThat(variants("batches")).containsExactly(Variant.LOCAL, Variant.BATCHED);
         assertThat(variants("heap", "kafka", "first-minute")).isEmpty();
-        assertThat(variants("targets"))
-                .containsExactlyElementsOf(EnumSet.complementOf(
-                        EnumSet.of(Variant.BASELINE, Variant.BASELINE_DEFAULT, Variant.BASELINE_KAFKA_DEFAULT)));
+        assertThat(variants("targets")).containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Variant.BASELINE)));
     }
 
     @Test
@@ -28,7 +26,7 @@ class TargetTest {
                         List.of(Variant.LOCAL, Variant.NAMASTACK_WITH_INBOX),
                         List.of(Variant.WITHOUT_INBOX, Variant.NAMASTACK),
                         List.of(Variant.LOCAL, Variant.NAMASTACK),
-                        List.of(Variant.DEFAULT_CONCURRENCY, Variant.NAMASTACK_WITH_INBOX));
+                        List.of(Variant.LOCAL_FOUR_CALLS, Variant.NAMASTACK_WITH_INBOX));
     }
 
     @Test
