@@ -142,7 +142,7 @@ class DefaultsTest {
         ConsumerPlan plan = deploy(facts("orders", settings, WAR)).consumers().get(0);
 
         assertThat(plan.settings().callsAtOnce()).isEqualTo(calls);
-        assertThat(plan.connections(2)).isEqualTo(calls);
+        assertThat(plan.connections()).isEqualTo(calls);
     }
 
     @ParameterizedTest

@@ -43,8 +43,6 @@ class DeliveryTimeoutsPageTest {
         Duration delivery = new ChannelReader(config, identifier -> Map.of(), warning -> {})
                 .read("orders")
                 .deliveryTimeout();
-        return RelaySettings.read(config, Set.of("orders"), Map.of(), delivery)
-                .relay()
-                .sendTimeout();
+        return RelaySettings.read(config, Set.of("orders"), delivery).relay().sendTimeout();
     }
 }

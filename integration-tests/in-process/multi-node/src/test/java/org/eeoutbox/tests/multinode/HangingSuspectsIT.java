@@ -114,8 +114,8 @@ class HangingSuspectsIT {
 
     /** Writes the rows that the killed nodes would have left for all pending events. */
     private static void recordKills(ProductionDatabase database, Application shop) throws SQLException {
-        CallJournal journal = shop.call(
-                () -> shop.beans().select(NodeDirectory.class).get().journal().orElseThrow());
+        CallJournal journal =
+                shop.call(() -> shop.beans().select(NodeDirectory.class).get().journal());
         UUID killed = UUID.randomUUID();
         journal.renew(killed, Set.of("orders"));
         for (String id : database.strings("SELECT id FROM outbox_event")) {

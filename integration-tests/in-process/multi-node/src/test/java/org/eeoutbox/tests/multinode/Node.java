@@ -2,7 +2,6 @@ package org.eeoutbox.tests.multinode;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,7 +100,6 @@ final class Node implements Host, AutoCloseable {
                 planned.consumers(),
                 planned.types(),
                 planned.namesWithoutInbox(),
-                Set.of(),
                 planned.whyKept());
     }
 
