@@ -66,7 +66,6 @@ final class CounterExpiry {
 
     private final Schema schema;
     private final Duration period;
-
     private final LongSupplier nanoClock;
     private @Nullable Counter last;
     private boolean floorRaised;
@@ -76,7 +75,6 @@ final class CounterExpiry {
     CounterExpiry(Schema schema, Duration period, LongSupplier nanoClock) {
         this.schema = schema;
         this.period = period;
-
         this.nanoClock = nanoClock;
         this.nextPass = nanoClock.getAsLong();
     }

@@ -32,7 +32,7 @@ public final class Registration {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.retention");
 
-    /** Two attempts outlast a frozen node's idle timeout.  */
+    /** Two attempts outlast a frozen node's idle timeout. */
     private static final int LOCK_TIMEOUT_SECONDS = 4;
 
     /** Far below the time after which others take an application for stopped. */

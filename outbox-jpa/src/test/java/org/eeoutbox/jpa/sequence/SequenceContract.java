@@ -261,6 +261,7 @@ abstract class SequenceContract {
 
     @Test
     void noCounterExpiresWhileTheFloorsRowsAreMissing() throws SQLException {
+        ageTables(PERIOD.plusDays(1));
         sql.update("DELETE FROM outbox_schema WHERE version < 0");
         producer.publish("a");
         expire();

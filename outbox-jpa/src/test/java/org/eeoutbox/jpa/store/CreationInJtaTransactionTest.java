@@ -44,13 +44,16 @@ class CreationInJtaTransactionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void tablesThatFitAreNotUpgraded(boolean mayTurnOff) throws SQLException {
+    void outdatedTablesAreRefusedAndNotMigrated(boolean mayTurnOff) throws SQLException {
         for (int version = 1; version <= 4; version++) {
             for (String statement : scripts.statements(version)) {
                 Sql.verbatim(connection).execute(statement);
             }
         }
-        assertThat(migrations(mayTurnOff).createAtStartup("")).isEmpty();
+        assertThat(migrations(mayTurnOff).createAtStartup(""))
+                .get()
+                .asString()
+                .contains("outboxctl schema migrate", "inside a transaction");
         assertThat(scripts.installed(connection)).isEqualTo(4);
     }
 

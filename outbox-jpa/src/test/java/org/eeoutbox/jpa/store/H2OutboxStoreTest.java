@@ -177,7 +177,7 @@ class H2OutboxStoreTest extends JdbcOutboxStoreContract {
             Schema schema = new Schema(empty, Schema.Mode.AWAIT, TableNames.DEFAULT);
             assertThatThrownBy(schema::dialect)
                     .isInstanceOf(OutboxStoreException.class)
-                    .hasMessageContaining("The database lacks outbox_schema");
+                    .hasMessageContaining("The database lacks the outbox tables");
             new Schema(empty, Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
             assertThat(schema.dialect()).isNotNull();
         } finally {

@@ -200,7 +200,7 @@ class ConfigurationPageTest {
         Set<String> channels = Set.of("orders");
         return List.of(
                 read("jpa.capture.CaptureConfig", config, channels),
-                read("relay.channel.RelaySettings", config, channels, Map.of(), Duration.ZERO),
+                read("relay.channel.RelaySettings", config, channels, Duration.ZERO),
                 read("relay.consumer.ConsumerSettings", reader, "orders", onFailure, true),
                 read("relay.consumer.IsolationSettings", reader, "orders", isolation));
     }

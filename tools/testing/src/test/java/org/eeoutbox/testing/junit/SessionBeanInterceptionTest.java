@@ -291,7 +291,7 @@ class SessionBeanInterceptionTest {
                 return new Label(pings.size() + " ping");
             }
 
-            List<Boolean> pings() {
+            public List<Boolean> pings() {
                 return pings;
             }
         }

@@ -7,6 +7,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ApplicationException;
 import jakarta.ejb.EJB;
+import jakarta.ejb.EJBException;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
@@ -39,7 +40,8 @@ class SessionBeansTest {
         till.sell("sold");
         till.abort("marked");
         assertThatThrownBy(() -> till.fail("unchecked", new ArithmeticException()))
-                .isInstanceOf(ArithmeticException.class);
+                .isInstanceOf(EJBException.class)
+                .hasCauseInstanceOf(ArithmeticException.class);
         assertThatThrownBy(() -> till.fail("declined", new Beans.DeclinedException()))
                 .isInstanceOf(Beans.DeclinedException.class);
         assertThatThrownBy(() -> till.fail("checked", new IOException())).isInstanceOf(IOException.class);
