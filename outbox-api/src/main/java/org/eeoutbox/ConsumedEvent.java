@@ -27,6 +27,9 @@ import org.jspecify.annotations.NullMarked;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface ConsumedEvent {
 
+    /** The default of {@link #version}. */
+    int VERSION_OF_CLASS = Integer.MIN_VALUE;
+
     /**
      * Selects the events.
      *
@@ -38,7 +41,10 @@ public @interface ConsumedEvent {
      * Names the schema version that the class reads. Older events are {@linkplain org.eeoutbox.spi.Upcaster upcast} to
      * it, and newer ones fail.
      *
-     * @return a positive number; by default 0, which reads every version as it is
+     * <p>By default, it is the version that the class declares elsewhere, or else 1. That default applies only to an outbox's JSON
+     * events that are read into a class. Text, bytes, JSON trees, Avro, Protobuf and other producers' records arrive in every version.
+     *
+     * @return a positive number, or 0 to read every version as it is
      */
-    int version() default 0;
+    int version() default VERSION_OF_CLASS;
 }

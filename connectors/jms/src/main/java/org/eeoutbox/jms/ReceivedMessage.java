@@ -51,6 +51,9 @@ final class ReceivedMessage
             Optional.ofNullable(message.getObjectProperty(name.toString()))
                     .ifPresent(value -> properties.put(name.toString(), HeaderValues.text(value)));
         }
+        // The AMQP binding maps this attribute to the message's content type, which Artemis renames.
+        prefix().ifPresent(
+                        prefix -> addField(prefix + "datacontenttype", () -> properties.get("JMS_AMQP_ContentType")));
         addField("JMSMessageID", message::getJMSMessageID);
         addField("JMSCorrelationID", message::getJMSCorrelationID);
         addField("JMSReplyTo", message::getJMSReplyTo);

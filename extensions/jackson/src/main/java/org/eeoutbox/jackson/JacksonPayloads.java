@@ -18,14 +18,17 @@ import jakarta.json.bind.annotation.JsonbTransient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
+import java.sql.Timestamp;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
-import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -36,9 +39,13 @@ import org.eeoutbox.spi.PayloadSerializer;
 @ApplicationScoped
 public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, InspectedSerializer {
 
+    /** Marks a mapper as derived from the default one. */
+    static final String MODULE = "outbox";
+
     private static final ObjectMapper PLAIN = new ObjectMapper();
 
     private final ObjectMapper mapper;
+    private final JacksonShapes shapes;
     private final Map<Type, Map<String, Class<?>>> readOnly = new ConcurrentHashMap<>();
 
     /** Creates an instance with the default mapper. */
@@ -53,6 +60,7 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
      */
     public JacksonPayloads(ObjectMapper mapper) {
         this.mapper = mapper;
+        this.shapes = new JacksonShapes(mapper);
     }
 
     @Inject
@@ -72,7 +80,10 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
                 .addModules(
                         new Jdk8Module(),
                         new JavaTimeModule(),
-                        new SimpleModule("outbox").addDeserializer(java.sql.Date.class, new SqlDateReader()))
+                        new SimpleModule(MODULE)
+                                .addDeserializer(java.sql.Date.class, new SqlDateReader())
+                                .addSerializer(Timestamp.class, new SqlTimestamps.Writer())
+                                .addDeserializer(Timestamp.class, new SqlTimestamps.Reader()))
                 .annotationIntrospector(new JsonbTransientAware())
                 .accessorNaming(new FluentAccessors())
                 .disable(
@@ -143,12 +154,23 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     }
 
     @Override
-    public List<UnmatchedProperties> compare(byte[] payload, Type type) {
-        try {
-            return new JacksonRenameSearch(mapper).run(mapper.readTree(payload), mapper.constructType(type));
-        } catch (IOException e) {
-            throw new UncheckedIOException("Jackson cannot read the payload as " + type.getTypeName(), e);
-        }
+    public ValueShape shapeOf(Type type) {
+        return shapes.of(mapper.constructType(type));
+    }
+
+    @Override
+    public Set<Class<?>> writtenClasses(Class<?> eventClass) {
+        return LossyParts.of(eventClass, mapper).beans;
+    }
+
+    @Override
+    public Set<Class<?>> writtenClassesOf(Object event) {
+        return WrittenBeans.in(event, mapper);
+    }
+
+    @Override
+    public Optional<Class<?>> mixInOf(Class<?> type) {
+        return Optional.ofNullable(mapper.findMixInClassFor(type));
     }
 
     /** Not by the application's mapper, which may expect type ids. */

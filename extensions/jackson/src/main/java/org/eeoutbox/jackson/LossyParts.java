@@ -29,7 +29,7 @@ import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Calendar;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,15 +45,22 @@ final class LossyParts {
 
     /** What Jackson's own serializers leave out. */
     private static final Map<Class<?>, String> LOSSY = Map.of(
-            Timestamp.class, "Jackson writes only milliseconds. Use an Instant.",
-            Calendar.class, "Jackson omits its time zone. Use a ZonedDateTime.",
-            Pattern.class, "Jackson omits its flags. Use a String.",
-            BitSet.class, "Jackson omits its content. Use a byte[].",
-            Number.class, "Jackson chooses the class by the value. Declare the value's own type.",
-            Path.class, PATH,
-            File.class, PATH,
-            InetAddress.class, HOST,
-            InetSocketAddress.class, HOST);
+            Timestamp.class,
+            "Jackson writes only milliseconds. Use an Instant.",
+            Calendar.class,
+            "Jackson omits its time zone. Use a ZonedDateTime.",
+            Pattern.class,
+            "Jackson omits its flags. Use a String.",
+            BitSet.class,
+            "Jackson omits its content. Use a byte[].",
+            Path.class,
+            PATH,
+            File.class,
+            PATH,
+            InetAddress.class,
+            HOST,
+            InetSocketAddress.class,
+            HOST);
 
     /** What a typed consumer cannot restore, or what is published by mistake. */
     final List<String> warnings = new ArrayList<>();
@@ -64,8 +71,10 @@ final class LossyParts {
     /** Apart from the warnings during the search, since it does not keep a consumer from reading the class. */
     final List<ExposedField> exposed = new ArrayList<>();
 
+    /** The classes that Jackson writes property by property. */
+    final Set<Class<?>> beans = new LinkedHashSet<>();
+
     private final ObjectMapper mapper;
-    private final Set<Class<?>> beans = new HashSet<>();
 
     private LossyParts(ObjectMapper mapper) {
         this.mapper = mapper;
@@ -147,7 +156,9 @@ final class LossyParts {
         Class<?> raw = type.getRawClass();
         String lossy = LOSSY.get(Calendar.class.isAssignableFrom(raw) ? Calendar.class : raw);
         if (lossy != null && writer.getClass().getName().startsWith("com.fasterxml.")) {
-            warn(type, origin, lossy);
+            omissions.add("The payload would not have the whole " + raw.getName() + " in " + origin + ": " + lossy);
+        } else if (raw == Number.class && writer.getClass().getName().startsWith("com.fasterxml.")) {
+            warn(type, origin, "Jackson chooses the class by the value. Declare the value's own type.");
         } else if (type.isJavaLangObject() && reader.logicalType() == LogicalType.Untyped) {
             warn(type, origin, "Jackson reads every object as a Map. Declare the value's own type.");
         } else if (reader instanceof AbstractDeserializer) {

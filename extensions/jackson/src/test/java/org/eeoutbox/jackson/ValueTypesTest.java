@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.lang.reflect.Type;
 import java.math.MathContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,6 +47,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.namespace.QName;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,6 +106,7 @@ public class ValueTypesTest {
                 new Event<TimeZone>(TimeZone.getTimeZone("Europe/Berlin")) {},
                 new Event<ZoneId>(ZoneId.of("Europe/Berlin")) {},
                 new Event<Date>(new Date(1_700_000_000_123L)) {},
+                new Event<Timestamp>(Timestamp.valueOf("2024-02-03 01:02:03.123456789")) {},
                 new Event<java.sql.Date>(java.sql.Date.valueOf("2024-02-03")) {},
                 new Event<Time>(Time.valueOf("01:02:03")) {},
                 new Event<URI>(URI.create("urn:a")) {},
@@ -136,9 +140,8 @@ public class ValueTypesTest {
                 new Event<Money>(new Money(1, Currency.getInstance("EUR"))) {});
     }
 
-    static Stream<Event<?>> notRestored() {
+    static Stream<Event<?>> notWrittenWhole() {
         return Stream.of(
-                new Event<Timestamp>(Timestamp.valueOf("2024-02-03 01:02:03.123456789")) {},
                 new Event<Calendar>(
                         GregorianCalendar.from(ZonedDateTime.parse("2024-02-03T01:02:03+01:00[Europe/Berlin]"))) {},
                 new Event<Path>(Path.of("a/b")) {},
@@ -147,7 +150,11 @@ public class ValueTypesTest {
                 new Event<InetSocketAddress>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1)) {},
                 new Event<InetSocketAddress>(InetSocketAddress.createUnresolved("shop", 1)) {},
                 new Event<Pattern>(Pattern.compile("a", Pattern.DOTALL)) {},
-                new Event<BitSet>(BitSet.valueOf(new long[] {5})) {},
+                new Event<BitSet>(BitSet.valueOf(new long[] {5})) {});
+    }
+
+    static Stream<Event<?>> notRestored() {
+        return Stream.of(
                 new Event<MathContext>(MathContext.DECIMAL32) {},
                 new Event<LongAdder>(new LongAdder()) {},
                 new Event<Number>(5L) {},
@@ -187,10 +194,21 @@ public class ValueTypesTest {
         assertThat(warnings(event)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @MethodSource("notWrittenWhole")
+    void isRefusedAtDeployment(Event<?> event) {
+        assertThat(new JacksonPayloads().omissions(event.getClass()))
+                .singleElement()
+                .asString()
+                .contains("would not have the whole");
+    }
+
     private static Event<?> roundTrip(Event<?> event) {
         JacksonPayloads payloads = new JacksonPayloads();
-        return (Event<?>)
-                payloads.deserialize(payloads.serialize(event), event.getClass().getGenericSuperclass());
+        Type type = event.getClass().getGenericSuperclass();
+        String json = PayloadCheck.check(
+                new String(payloads.serialize(event), UTF_8), type, payloads.shapeOf(type), PayloadOrigin.UNKNOWN);
+        return (Event<?>) payloads.deserialize(json.getBytes(UTF_8), type);
     }
 
     @Test

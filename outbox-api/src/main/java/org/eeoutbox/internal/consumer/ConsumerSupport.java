@@ -3,13 +3,12 @@ package org.eeoutbox.internal.consumer;
 import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +34,13 @@ public interface ConsumerSupport extends ReadChecks {
     Object fromJson(byte[] payload, Type type);
 
     /**
-     * Compares a payload's property names with those of the class that it has been read as.
+     * Describes how {@link #fromJson} reads a class.
      *
-     * @param payload JSON in UTF-8
      * @param type the consumer's class
-     * @return the unmatched names of the payload's objects, at any depth
+     * @return the same shape at each call
      */
-    default List<UnmatchedProperties> compare(byte[] payload, Type type) {
-        return List.of();
+    default ValueShape shapeOf(Type type) {
+        return ValueShape.ANY;
     }
 
     /**

@@ -2,6 +2,7 @@ package org.eeoutbox.internal.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -94,6 +95,10 @@ public record RecordMetadata(Map<String, String> attributes, Map<String, String>
                 "offset", Long.toString(coordinates.offset()),
                 "timestamp", Long.toString(coordinates.timestamp())));
         if (key instanceof byte[] bytes) {
+            details.putAll(detailOfKey(bytes));
+        } else if (key instanceof ByteBuffer buffer) {
+            byte[] bytes = new byte[buffer.remaining()];
+            buffer.duplicate().get(bytes);
             details.putAll(detailOfKey(bytes));
         } else if (key != null) {
             details.put(KEY, hasStableText(key) ? key.toString() : partitionAsKey(coordinates, key));

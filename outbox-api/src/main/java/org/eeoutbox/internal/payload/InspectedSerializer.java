@@ -2,6 +2,8 @@ package org.eeoutbox.internal.payload;
 
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,7 +32,7 @@ public interface InspectedSerializer extends PayloadSerializer {
     }
 
     /**
-     * Reads a payload as a typed consumer does.
+     * Reads a payload as a typed consumer does after the {@link PayloadCheck}.
      *
      * @param payload what this serializer wrote
      * @param type the event's class
@@ -49,13 +51,36 @@ public interface InspectedSerializer extends PayloadSerializer {
     }
 
     /**
-     * Compares a payload's property names with those of the class that it has been read as.
+     * Describes how a class is written and read.
      *
-     * @param payload JSON in UTF-8
-     * @param type the consumer's class
-     * @return the result for its objects at any depth
+     * @param type an event's or a consumer's class
+     * @return the same shape at each call
      */
-    default List<UnmatchedProperties> compare(byte[] payload, Type type) {
-        return List.of();
+    ValueShape shapeOf(Type type);
+
+    /**
+     * Finds the classes whose properties the payloads of a class have, as far as its declared types show.
+     *
+     * @param eventClass a class of events that the application may fire
+     * @return that class and its parts, apart from those that the application's own code writes
+     */
+    Set<Class<?>> writtenClasses(Class<?> eventClass);
+
+    /**
+     * Finds the classes whose properties one payload has.
+     *
+     * @param event an event that can be written
+     * @return as for {@link #writtenClasses}, but by the values' own classes
+     */
+    Set<Class<?>> writtenClassesOf(Object event);
+
+    /**
+     * Finds the class whose annotations the library applies to another.
+     *
+     * @param type any class
+     * @return Jackson's mix-in for exactly that class
+     */
+    default Optional<Class<?>> mixInOf(Class<?> type) {
+        return Optional.empty();
     }
 }

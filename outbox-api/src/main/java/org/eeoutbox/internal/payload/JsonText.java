@@ -1,7 +1,6 @@
 package org.eeoutbox.internal.payload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Prepares received JSON for a parser. Some producers begin with a byte order mark, which JSON-P rejects in text. */
@@ -15,9 +14,23 @@ public final class JsonText {
      *
      * @param json in UTF-8
      * @return without a byte order mark
+     * @throws FormatMismatchException if it is not UTF-8
      */
     public static String of(byte[] json) {
-        String text = new String(json, UTF_8);
+        return withoutMark(Utf8Text.require(json));
+    }
+
+    /**
+     * Decodes what may be a payload of another format.
+     *
+     * @param json any bytes
+     * @return without a byte order mark; empty unless they are UTF-8
+     */
+    public static Optional<String> ifUtf8(byte[] json) {
+        return Utf8Text.of(json).map(JsonText::withoutMark);
+    }
+
+    private static String withoutMark(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 }

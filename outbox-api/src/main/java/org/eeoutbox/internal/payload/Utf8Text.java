@@ -11,6 +11,21 @@ public final class Utf8Text {
     private Utf8Text() {}
 
     /**
+     * Decodes a payload. Its content type's charset is not used: a repair, an upcaster and a connector that has decoded the text
+     * all yield UTF-8, and keep the content type.
+     *
+     * @param payload the bytes of a text
+     * @return that text
+     * @throws FormatMismatchException if they are not UTF-8
+     */
+    public static String require(byte[] payload) {
+        return of(payload)
+                .orElseThrow(() -> new FormatMismatchException("The payload is not UTF-8 text. Let its producer"
+                        + " send UTF-8, or take a byte[] and decode it in the consumer. Other formats need a PayloadDeserializer"
+                        + " bean, or a PayloadFormat such as outbox-avro."));
+    }
+
+    /**
      * Decodes bytes without replacing any.
      *
      * @param bytes any bytes

@@ -13,11 +13,12 @@ public final class ValueMismatchException extends OutboxPayloadException {
      * Creates an exception for one property.
      *
      * @param owner the class that has the property
-     * @param property its name in JSON
+     * @param property its name in JSON; empty for the payload as a whole
      * @param expected the property's type, or that of its elements or keys
      */
     public ValueMismatchException(Class<?> owner, String property, Class<?> expected) {
-        super("The payload cannot be read as " + owner.getName() + ": its '" + property + "' holds a value that "
+        super("The payload cannot be read as " + owner.getName()
+                + (property.isEmpty() ? ": it" : ": its '" + property + "'") + " holds a value that "
                 + (expected.isEnum()
                         ? "is not a constant of the enum " + expected.getName()
                                 + ". Add the constant to the enum, or restore it if it was removed or renamed."

@@ -5,6 +5,7 @@ import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedCallable;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,15 +39,26 @@ public final class EventClasses {
      * @return a new set; often empty
      */
     public static Set<Class<?>> firedBy(AnnotatedType<?> type) {
+        Set<Class<?>> fired = new LinkedHashSet<>();
+        typesFiredBy(type).forEach(each -> fired.add(Types.raw(each)));
+        return fired;
+    }
+
+    /**
+     * Like {@link #firedBy}, with the type arguments.
+     *
+     * @param type any type that the container has found
+     * @return a new set; often empty
+     */
+    public static Set<Type> typesFiredBy(AnnotatedType<?> type) {
         List<Annotated> places = new ArrayList<>(type.getFields());
         List<AnnotatedCallable<?>> callables = new ArrayList<>(type.getMethods());
         callables.addAll(type.getConstructors());
         callables.forEach(callable -> places.addAll(callable.getParameters()));
-
-        Set<Class<?>> fired = new LinkedHashSet<>();
+        Set<Type> fired = new LinkedHashSet<>();
         for (Annotated place : places) {
             if (place.getBaseType() instanceof ParameterizedType generic && generic.getRawType() == Event.class) {
-                fired.add(Types.raw(generic.getActualTypeArguments()[0]));
+                fired.add(generic.getActualTypeArguments()[0]);
             }
         }
         return fired;

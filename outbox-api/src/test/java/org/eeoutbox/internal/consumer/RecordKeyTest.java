@@ -1,7 +1,9 @@
 package org.eeoutbox.internal.consumer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,15 @@ class RecordKeyTest {
         assertThat(key(3, new Plain())).isEqualTo(key(3, new Plain())).isNotEqualTo(key(4, new Plain()));
         assertThat(key(3, new Nested(new Plain()))).isEqualTo(key(3, new Nested(new Plain())));
         assertThat(key(3, new Nested(new byte[1]))).isEqualTo(key(3, new Nested(new byte[1])));
+    }
+
+    @Test
+    void aBufferIsKnownByItsBytes() {
+        ByteBuffer tea = ByteBuffer.wrap("tea".getBytes(UTF_8));
+
+        assertThat(key(3, tea)).isEqualTo("tea");
+        assertThat(key(3, ByteBuffer.wrap("rum".getBytes(UTF_8)))).isEqualTo("rum");
+        assertThat(tea.remaining()).isEqualTo(3);
     }
 
     @Test

@@ -9,11 +9,11 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 
@@ -50,7 +50,7 @@ final class ConnectJson {
                 return object.keySet().equals(ENVELOPE) ? ofEnvelope(object, written) : Optional.of(written);
             }
             return content(values.get(0));
-        } catch (JsonException | IllegalArgumentException notTheConverters) {
+        } catch (JsonException | IllegalArgumentException | FormatMismatchException notTheConverters) {
             return Optional.of(written);
         }
     }
@@ -76,6 +76,7 @@ final class ConnectJson {
 
     /** Whether the bytes start with a text, ignoring a byte order mark of three bytes. */
     private static boolean startsWith(byte[] bytes, String start) {
-        return JsonText.of(Arrays.copyOf(bytes, start.length() + 3)).startsWith(start);
+        String head = new String(bytes, 0, Math.min(bytes.length, start.length() + 3), UTF_8);
+        return head.startsWith(start, head.startsWith("\uFEFF") ? 1 : 0);
     }
 }

@@ -25,6 +25,8 @@ import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.payload.NameMismatchException;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.internal.tenant.AfterBeginException;
 import org.jspecify.annotations.Nullable;
@@ -200,10 +202,11 @@ record ConsumerBean(
      */
     private @Nullable Object payload(ConsumerContext application, EventSelector.Choice choice, Envelope event) {
         try {
-            return application.decoder().decode(event, choice.javaType(), choice.version());
+            return application.decoder().decode(event, choice);
         } catch (RuntimeException e) {
             Optional<EventSelector.Choice> base = selector.fallback(choice, event.metadata());
-            if (base.isPresent()) {
+            // A value that does not fit would be lost with the subclass.
+            if (base.isPresent() && !(e instanceof ValueMismatchException || e instanceof NameMismatchException)) {
                 return payload(application, base.get(), event);
             }
             consumer.idempotentName().ifPresent(application.support()::failed);

@@ -145,11 +145,12 @@ public final class ConsumerBeans {
 
     private ParameterChecks checkClasses(
             List<ConsumerPlan> planned, ConsumerFacts facts, ParameterChecks.Mapping mapping) {
-        ParameterChecks checks = new ParameterChecks(mapping, IncomingReader.load(facts, config, Set.of(), false));
+        ParameterChecks checks =
+                new ParameterChecks(mapping, IncomingReader.load(facts, config, Set.of(), false), config);
         for (ConsumerPlan plan : planned) {
             byName(plan.channel()).values().forEach(methods -> methods.forEach(each -> checks.check(plan, each)));
         }
-        checks.report(config);
+        checks.report();
         return checks;
     }
 }

@@ -225,7 +225,9 @@ public final class ConsumerChannel {
                 case AUTO, FAIL -> !knowledge.isOwn(name(), message);
             };
         } else {
-            unknown = choices.stream().anyMatch(choice -> choice.version() != 0 && choice.version() < message.version())
+            unknown = choices.stream()
+                            .anyMatch(
+                                    choice -> choice.newestVersion() != 0 && choice.newestVersion() < message.version())
                     && !knowledge.isOwn(name(), message);
         }
         return unknown

@@ -2,8 +2,10 @@ package org.eeoutbox.relay.consumer;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
@@ -11,6 +13,7 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
@@ -38,13 +41,14 @@ record ConsumerContext(
                 .toList();
         Instance<PayloadDeserializer> custom = beans.select(PayloadDeserializer.class);
         PayloadDeserializer deserializer = custom.isUnsatisfied() ? support::fromJson : custom.get();
-        RenameWatch renames = custom.isUnsatisfied() ? new RenameWatch(support::compare) : RenameWatch.of(deserializer);
+        Function<Type, ValueShape> shapes =
+                custom.isUnsatisfied() ? support::shapeOf : PayloadDecoder.shapesOf(deserializer);
         PayloadFormats formats = PayloadFormats.load(ApplicationLoader.of(ConsumerContext.class));
         return new ConsumerContext(
                 beans.select(BeanManager.class).get(),
                 requests,
                 support,
-                new PayloadDecoder(protectors, beans.select(Upcaster.class), formats, deserializer, renames),
+                new PayloadDecoder(protectors, beans.select(Upcaster.class), formats, deserializer, shapes),
                 new Redaction(protectors),
                 Tenancy.of(beans, requests),
                 beans.select(NodeDirectory.class)::get);

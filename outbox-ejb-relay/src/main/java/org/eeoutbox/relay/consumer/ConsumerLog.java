@@ -162,10 +162,7 @@ public enum ConsumerLog implements LogMessage {
             352,
             Level.WARNING,
             "Channel '%s' holds back the events of the tenant '%s' until some slow calls return, so that other tenants keep their threads. Set '%s', or raise '%s'."),
-    RENAMED_PROPERTY(
-            353,
-            Level.WARNING,
-            "Event %s of type '%s' lacks %s of %s, and has %s, which that class does not know. The consumer gets null, zero or an initial value instead. If a property was renamed, restore its name, or raise the version and add an Upcaster. This is logged once for the type and property."),
+
     ONLY_ON_INTERFACE(
             361,
             Level.WARNING,

@@ -87,12 +87,12 @@ public final class ConsumerRegistry {
 
     /** Decrypts and deserializes a payload, without upcasting. A tombstone gives null. */
     public <T> @Nullable T decode(Envelope event, Class<T> type) {
-        return type.cast(context.decoder().decode(event, type, 0));
+        return type.cast(context.decoder().decode(event, new EventSelector.Choice(null, null, 0, type)));
     }
 
     /** Decrypts, upcasts and deserializes a payload, as for a call. A tombstone gives null. */
     public @Nullable Object decode(Envelope event, EventSelector.Choice choice) {
-        return context.decoder().decode(event, choice.javaType(), choice.version());
+        return context.decoder().decode(event, choice);
     }
 
     /** What the deployment has reported about a class that a channel's consumers take, each with its fix. */

@@ -12,11 +12,11 @@ public final class DueTime {
 
     /** An outbox's unordered event that names no due time may have been delayed all the same, and then been retried. */
     public static Optional<Instant> of(EventMetadata event) {
-        if (event.attribute("schemaversion").isEmpty()
-                || event.attribute("sequence").isPresent()) {
-            return event.time();
-        }
         try {
+            if (event.attribute("schemaversion").isEmpty()
+                    || event.attribute("sequence").isPresent()) {
+                return event.time();
+            }
             // The due time may have passed long before the event was fired.
             return event.attribute("availableat")
                     .map(Instant::parse)

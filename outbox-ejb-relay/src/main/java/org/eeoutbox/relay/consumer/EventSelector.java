@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
+import org.eeoutbox.internal.host.ApplicationLoader;
+import org.eeoutbox.internal.payload.PayloadFormats;
+import org.eeoutbox.internal.payload.PayloadOrigin.Relation;
 import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.internal.reflect.Types;
@@ -34,8 +38,49 @@ public record EventSelector(List<Choice> choices) {
     /**
      * One accepted event type and its Java type. A null type or subtype matches any, and version 0 accepts every
      * version without upcasting.
+     *
+     * @param defaultVersion replaces a version of 0 for an outbox's events, if {@link ConsumedEvent} names none
+     * @param declaresEvent whether the class is also the one from which these events are fired
      */
-    public record Choice(@Nullable String type, @Nullable String subtype, int version, Type javaType) {
+    public record Choice(
+            @Nullable String type,
+            @Nullable String subtype,
+            int version,
+            Type javaType,
+            int defaultVersion,
+            boolean declaresEvent) {
+
+        /** For a class that is only consumed, and whose version is explicit. */
+        public Choice(@Nullable String type, @Nullable String subtype, int version, Type javaType) {
+            this(type, subtype, version, javaType, 0, false);
+        }
+
+        /** The newest version of an outbox's events that is read; 0 for any. */
+        public int newestVersion() {
+            return Math.max(version, defaultVersion);
+        }
+
+        /** The same choice without upcasting. */
+        public Choice inAnyVersion() {
+            return new Choice(type, subtype, 0, javaType, 0, declaresEvent);
+        }
+
+        /** Every outbox names the aggregate's type, which is no standard attribute. */
+        int versionFor(EventMetadata event) {
+            return defaultVersion != 0 && event.attribute("aggregatetype").isPresent() ? defaultVersion : version;
+        }
+
+        Relation relationTo(EventMetadata event, boolean upcast) {
+            if (!declaresEvent) {
+                return Relation.VIEW;
+            }
+            return !upcast
+                            && Objects.equals(
+                                    subtype,
+                                    event.header(Outboxed.SUBTYPE_HEADER).orElse(null))
+                    ? Relation.SAME
+                    : Relation.RELATED;
+        }
 
         boolean matches(EventMetadata event) {
             return (type == null || type.equals(event.type()))
@@ -73,7 +118,7 @@ public record EventSelector(List<Choice> choices) {
         ConsumedEvent explicit = consumer.payload().getAnnotation(ConsumedEvent.class);
         List<Choice> choices = explicit == null
                 ? choices(declared, eventClasses, config)
-                : List.of(new Choice(explicit.type(), null, explicit.version(), declared));
+                : List.of(consumed(explicit, declared, choice(declared, config)));
         if (choices.stream().anyMatch(choice -> choice.version < 0 || (choice.type != null && choice.type.isBlank()))) {
             throw consumer.problem("takes events with a blank type or a negative version. Correct the annotation");
         }
@@ -134,22 +179,53 @@ public record EventSelector(List<Choice> choices) {
                                 found.type,
                                 nearest == actual ? null : Subtypes.name(nearest, actual),
                                 found.version,
-                                javaType)));
+                                javaType,
+                                found.defaultVersion,
+                                found.declaresEvent)));
     }
 
     private static Optional<Choice> declaredBy(Class<?> type, Config config) {
         ConsumedEvent consumed = type.getAnnotation(ConsumedEvent.class);
-        if (consumed != null) {
-            return Optional.of(new Choice(consumed.type(), null, consumed.version(), type));
+        Optional<Choice> fired = firedAs(type, config);
+        return consumed == null ? fired : Optional.of(consumed(consumed, type, fired));
+    }
+
+    /** Applies an annotation to a type, given what the class declares without it. */
+    private static Choice consumed(ConsumedEvent annotation, Type type, Optional<Choice> ofClass) {
+        boolean declares = ofClass.filter(
+                        each -> each.declaresEvent && annotation.type().equals(each.type))
+                .isPresent();
+        if (annotation.version() != ConsumedEvent.VERSION_OF_CLASS) {
+            // With 0, the class may read the payloads of another version as they are.
+            return new Choice(
+                    annotation.type(), null, annotation.version(), type, 0, declares && annotation.version() != 0);
         }
+        int version = isReadByProperties(Types.raw(type))
+                ? ofClass.map(Choice::newestVersion).orElse(1)
+                : 0;
+        return new Choice(annotation.type(), null, 0, type, version, declares);
+    }
+
+    /** Text, bytes and JSON trees hold every version whole, and a format such as Avro has its own rules. */
+    private static boolean isReadByProperties(Class<?> type) {
+        return type != byte[].class
+                && !type.getName()
+                        .matches("java\\.lang\\..*|java\\.util\\.Map|jakarta\\.json\\..*|.*\\.(Json|Object)Node")
+                && PayloadFormats.load(ApplicationLoader.of(EventSelector.class))
+                        .ofGenerated(type)
+                        .isEmpty();
+    }
+
+    private static Optional<Choice> firedAs(Class<?> type, Config config) {
         Outboxed outboxed = type.getAnnotation(Outboxed.class);
         if (outboxed != null) {
-            return Optional.of(new Choice(outboxed.type(), null, outboxed.version(), type));
+            return Optional.of(new Choice(outboxed.type(), null, outboxed.version(), type, 0, true));
         }
         ConfigReader reader = new ConfigReader(config);
         String mapping = MappedEvent.PREFIX + '"' + type.getName() + "\".";
         return reader.text(mapping + "type")
-                .map(name -> new Choice(name, null, reader.number(mapping + "version", 1, 1, Integer.MAX_VALUE), type));
+                .map(name -> new Choice(
+                        name, null, reader.number(mapping + "version", 1, 1, Integer.MAX_VALUE), type, 0, true));
     }
 
     /** Chooses the Java type for an event; empty if the consumer does not accept the event. */

@@ -3,7 +3,6 @@ package org.eeoutbox.relay.consumer;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigReader;
-import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ReadChecks;
@@ -45,10 +43,10 @@ final class ParameterChecks {
     private final IncomingReader connectors;
     private final Map<Use, List<String>> problems = new HashMap<>();
     private final Map<String, String> firstConsumerByProblem = new LinkedHashMap<>();
-    private final Map<String, String> firstChannelByWarning = new LinkedHashMap<>();
-    private final Map<Type, String> firstChannelByForeignType = new LinkedHashMap<>();
+    private final Config config;
 
-    ParameterChecks(Mapping mapping, IncomingReader connectors) {
+    ParameterChecks(Mapping mapping, IncomingReader connectors, Config config) {
+        this.config = config;
         this.mapping = mapping;
         this.connectors = connectors;
     }
@@ -105,14 +103,7 @@ final class ParameterChecks {
             boolean ownEvent = plan.source() != ConsumerPlan.Source.CONNECTOR
                     && EventClasses.hierarchy(Types.raw(type)).stream()
                             .anyMatch(each -> each.isAnnotationPresent(Outboxed.class));
-            if (!(ownEvent && mapping.writesWithJsonb())) {
-                firstChannelByForeignType.putIfAbsent(type, plan.channel());
-                // An application's own event is checked where it is fired.
-                mapping.jsonb()
-                        .readWarnings(type)
-                        .forEach(warning -> firstChannelByWarning.putIfAbsent(warning, plan.channel()));
-            }
-            return mapping.jsonb().readProblems(type, ownEvent && mapping.writesWithJsonb());
+            return mapping.jsonb().readProblems(type, ownEvent && mapping.writesWithJsonb(), config);
         } catch (RuntimeException | LinkageError e) {
             // For example, the class names an absent optional dependency, or the mapper needs a request.
             LOG.log(Level.DEBUG, "Could not check the class " + type.getTypeName(), e);
@@ -121,7 +112,7 @@ final class ParameterChecks {
     }
 
     /** Logs each problem once, or throws in strict mode. */
-    void report(Config config) {
+    void report() {
         boolean strict =
                 new ConfigReader(config).get(Setting.PAYLOAD_STRICT_CONSUMERS).flag();
         Problems refused = new Problems();
@@ -134,28 +125,8 @@ final class ParameterChecks {
                 LOG.log(Level.WARNING, "OUTBOX-108 {0}", message);
             }
         });
-        firstChannelByWarning.forEach((warning, channel) -> LOG.log(
-                Level.WARNING,
-                "OUTBOX-108 {0}",
-                "A consumer of channel '" + channel + "' may not get its events as they were sent. " + warning));
-        refused.attempt(() -> Mistake.refuse(mistakes(config)));
-        refused.throwIfAny();
-    }
 
-    /** A part that several consumers' classes share is reported once. */
-    private Collection<Mistake> mistakes(Config config) {
-        Map<Mistake, Mistake> withChannel = new LinkedHashMap<>();
-        firstChannelByForeignType.forEach((type, channel) -> {
-            String place = "A consumer of channel '" + channel + "' may not get its events as they were sent. ";
-            try {
-                for (Mistake found : mapping.jsonb().readMistakes(type, config)) {
-                    withChannel.putIfAbsent(found, new Mistake(place + found.problem(), found.fix(), found.ifMeant()));
-                }
-            } catch (RuntimeException | LinkageError e) {
-                LOG.log(Level.DEBUG, "Could not check the class " + type.getTypeName(), e);
-            }
-        });
-        return withChannel.values();
+        refused.throwIfAny();
     }
 
     List<String> problemsOf(String channel, Type type) {

@@ -2,29 +2,34 @@ package org.eeoutbox.relay.consumer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.relay.consumer.ReadFailures.parse;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
-import java.io.ByteArrayInputStream;
+import java.io.StringReader;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.consumer.Envelope;
-import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.internal.payload.FormatMismatchException;
+import org.eeoutbox.internal.payload.BeanShape;
+import org.eeoutbox.internal.payload.FieldsHeader;
+import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.JsonProviders;
-import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.JsonText;
+import org.eeoutbox.internal.payload.PayloadCheck;
 import org.eeoutbox.internal.payload.PayloadFormats;
-import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.internal.payload.PayloadOrigin;
+import org.eeoutbox.internal.payload.Utf8Text;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ChannelDeserializer.Deserialized;
+import org.eeoutbox.relay.consumer.EventSelector.Choice;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadFormat;
@@ -44,20 +49,23 @@ final class PayloadDecoder {
     private static final String EMPTY_ADVICE = "It has zero bytes, which is neither JSON nor a tombstone."
             + " Make its producer send a null value for a tombstone, or take a String or byte[].";
 
+    /** The rules of the application's own deserializer are unknown. */
+    private static final Function<Type, ValueShape> UNCHECKED = type -> ValueShape.ANY;
+
     private record Step(String type, int fromVersion) {}
 
     private final List<PayloadProtector> protectors;
     private final Map<Step, Upcaster> upcasters = new HashMap<>();
     private final PayloadDeserializer deserializer;
     private final PayloadFormats formats;
-    private final RenameWatch renames;
+    private final Function<Type, ValueShape> shapes;
 
     PayloadDecoder(
             List<PayloadProtector> protectors,
             Iterable<Upcaster> upcasters,
             PayloadFormats formats,
             PayloadDeserializer deserializer) {
-        this(protectors, upcasters, formats, deserializer, RenameWatch.of(deserializer));
+        this(protectors, upcasters, formats, deserializer, shapesOf(deserializer));
     }
 
     PayloadDecoder(
@@ -65,8 +73,8 @@ final class PayloadDecoder {
             Iterable<Upcaster> upcasters,
             PayloadFormats formats,
             PayloadDeserializer deserializer,
-            RenameWatch renames) {
-        this.renames = renames;
+            Function<Type, ValueShape> shapes) {
+        this.shapes = shapes;
         this.formats = formats;
         this.protectors = protectors;
         this.deserializer = deserializer;
@@ -78,13 +86,15 @@ final class PayloadDecoder {
         }
     }
 
-    /**
-     * Converts an event's payload to a consumer's type, or to null for a tombstone.
-     *
-     * @param version the version to upcast to, or 0 for no upcasting
-     */
+    static Function<Type, ValueShape> shapesOf(PayloadDeserializer deserializer) {
+        return deserializer instanceof InspectedSerializer own ? own::shapeOf : UNCHECKED;
+    }
+
+    /** Converts an event's payload to a consumer's type, or to null for a tombstone. */
     @Nullable
-    Object decode(Envelope event, Type type, int version) {
+    Object decode(Envelope event, Choice choice) {
+        Type type = choice.javaType();
+        int version = choice.versionFor(event.metadata());
         Object payload = event.payload() instanceof Deserialized result ? result.value() : event.payload();
         if (!(payload instanceof byte[] received)) {
             if (payload == null || Types.raw(type).isInstance(payload)) {
@@ -119,11 +129,29 @@ final class PayloadDecoder {
             return bytes.clone();
         }
         if (type.equals(String.class)) {
-            return new String(bytes, UTF_8);
+            return Utf8Text.require(bytes);
         }
-        Object read = parse(type, jsonAdvice(bytes), () -> deserializer.deserialize(bytes, type));
-        renames.check(event.metadata(), bytes, type, !protectors.isEmpty() && isEncrypted(event.metadata()));
-        return read;
+        PayloadOrigin origin =
+                originOf(event.metadata(), choice.relationTo(event.metadata(), /* upcast= */ bytes != clear));
+        return parse(type, jsonAdvice(bytes), () -> deserializer.deserialize(checked(bytes, type, origin), type));
+    }
+
+    private byte[] checked(byte[] payload, Type type, PayloadOrigin origin) {
+        if (shapes == UNCHECKED) {
+            return payload;
+        }
+        // The deserializer reports bytes that are no UTF-8.
+        String json = JsonText.ifUtf8(payload).orElse(null);
+        String checked = json == null ? null : PayloadCheck.check(json, type, shapes.apply(type), origin);
+        return checked == null || checked.equals(json) ? payload : checked.getBytes(UTF_8);
+    }
+
+    private PayloadOrigin originOf(EventMetadata event, PayloadOrigin.Relation relation) {
+        return new PayloadOrigin(
+                relation,
+                !protectors.isEmpty() && isEncrypted(event),
+                () -> event.header(FieldsHeader.NAME)
+                        .map(text -> FieldsHeader.parse(text, bytes -> decrypt(bytes, event))));
     }
 
     private static String jsonAdvice(byte[] payload) {
@@ -142,7 +170,10 @@ final class PayloadDecoder {
     }
 
     private boolean takesEnvelope(Type type, UnlabelledCloudEvent found, EventMetadata event) {
-        List<String> properties = renames.propertiesOf(type);
+        if (!(shapes.apply(type) instanceof BeanShape bean)) {
+            return true;
+        }
+        List<String> properties = bean.readNames();
         if (found.isTakenWholeBy(properties)) {
             return true;
         }
@@ -150,7 +181,7 @@ final class PayloadDecoder {
         String eventType = event.attribute("type").orElse("");
         boolean mayBeUpcast =
                 upcasters.keySet().stream().anyMatch(step -> step.type().equals(eventType));
-        return !mayBeUpcast && found.suitsBetterThanItsData(properties, data -> renames.ignoredBy(type, data));
+        return !mayBeUpcast && found.suitsBetterThanItsData(properties, bean::knows);
     }
 
     PayloadFormats formats() {
@@ -191,7 +222,8 @@ final class PayloadDecoder {
         }
         requireNotNewer(event, version);
         JsonObject json = parse(JsonObject.class, jsonAdvice(payload), () -> {
-            try (JsonReader reader = JsonProviders.jsonp().createReader(new ByteArrayInputStream(payload))) {
+            try (JsonReader reader = JsonProviders.reader(new StringReader(PayloadCheck.check(
+                    JsonText.of(payload), JsonObject.class, ValueShape.ANY, PayloadOrigin.UNKNOWN)))) {
                 return reader.readObject();
             }
         });
@@ -215,24 +247,5 @@ final class PayloadDecoder {
     private static String mismatch(EventMetadata event, int version) {
         return "An event of type '" + event.type() + "' has version " + event.version()
                 + ", and the consumer reads version " + version;
-    }
-
-    /**
-     * Runs a parser, and reports its failure without the cause. Parsers quote the payload, which must reach neither the
-     * log nor the error column.
-     */
-    private static <T> T parse(Type type, String advice, Supplier<T> parser) {
-        try {
-            return parser.get();
-        } catch (LostStateException | ValueMismatchException | FormatMismatchException e) {
-            throw e;
-        } catch (RuntimeException | StackOverflowError e) {
-            String causes = Causes.of(e)
-                    .map(cause -> cause.getClass().getSimpleName())
-                    .distinct()
-                    .collect(Collectors.joining(", "));
-            throw new OutboxPayloadException(
-                    "The payload cannot be read as " + type.getTypeName() + " (" + causes + "). " + advice);
-        }
     }
 }

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
@@ -37,7 +37,7 @@ record UnlabelledCloudEvent(JsonObject envelope) {
             Set.of("id", "source", "type", "subject", "time", "datacontenttype", "dataschema");
 
     static Optional<UnlabelledCloudEvent> in(byte[] payload) {
-        String text = JsonText.of(payload);
+        String text = JsonText.ifUtf8(payload).orElse("");
         if (!text.contains("\"specversion\"")) {
             return Optional.empty();
         }
@@ -69,9 +69,9 @@ record UnlabelledCloudEvent(JsonObject envelope) {
      * Whether a class maps the envelope although this event lacks some of its properties, which may be optional
      * attributes. A class whose fields occur in the event's data gets the data instead.
      *
-     * @param ignored gives the names in a JSON object that the class does not read
+     * @param known tests whether the class knows a name
      */
-    boolean suitsBetterThanItsData(List<String> properties, Function<byte[], Set<String>> ignored) {
+    boolean suitsBetterThanItsData(List<String> properties, Predicate<String> known) {
         if (!hasAnyButId(properties)) {
             return false;
         }
@@ -83,12 +83,12 @@ record UnlabelledCloudEvent(JsonObject envelope) {
         if (data == null) {
             return describesEnvelope;
         }
-        Optional<JsonObject> fields = objectIn(JsonText.of(data));
+        Optional<JsonObject> fields = JsonText.ifUtf8(data).flatMap(UnlabelledCloudEvent::objectIn);
         if (fields.isEmpty()) {
             return onlyAttributes;
         }
         Set<String> read = new HashSet<>(fields.get().keySet());
-        read.removeAll(ignored.apply(data));
+        read.removeIf(known.negate());
         return read.isEmpty() || (describesEnvelope && read.equals(Set.of("id")));
     }
 

@@ -38,6 +38,8 @@ class PayloadDecoderTest {
                 new PayloadDecoder(List.of(), List.of(), new PayloadFormats(List.of()), (payload, type) -> {
                     throw failure;
                 });
-        decoder.decode(new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[] {'{', '}'}), Object.class, 0);
+        decoder.decode(
+                new Envelope(EventMetadata.of(Map.of(), Map.of()), new byte[] {'{', '}'}),
+                new EventSelector.Choice(null, null, 0, Object.class));
     }
 }

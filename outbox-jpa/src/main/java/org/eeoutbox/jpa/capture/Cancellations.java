@@ -113,7 +113,9 @@ public class Cancellations implements OutboxSchedule {
                     + channel + "'. The channels are " + config.channels() + ".");
         }
         Scope scope = stores.get(() -> "The event " + type + " was cancelled");
-        String id = QualifiedId.qualify(scope.tenant(), like).aggregateId();
+        OutboxMessage qualified = QualifiedId.qualify(scope.tenant(), like);
+        StorableKeys.check(qualified, scope, em, registry);
+        String id = qualified.aggregateId();
         int stored = delete(scope, new AggregateKey(channel, like.aggregateType(), id), type);
         int unwritten = registry.getResource(TransactionCapture.class) instanceof TransactionCapture fired
                 ? fired.cancel(new Aggregate(channel, like.aggregateType(), id), type)

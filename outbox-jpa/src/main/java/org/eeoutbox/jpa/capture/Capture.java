@@ -299,6 +299,7 @@ public class Capture implements Outbox {
             TransactionTenant.of(registry).check(em, tenant, () -> "The event " + given.type() + " was fired");
             requireOneStore((Scope) registry.getResource(Scope.class), scope);
         });
+        StorableKeys.check(message, scope, em, registry);
         capture.add(event, reserved == null ? capture.nextPlace() : reserved.place());
         fired.add(channel, message);
         return event.id();

@@ -9,7 +9,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.ObserverMethod;
 import jakarta.inject.Singleton;
-import jakarta.persistence.Entity;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -186,19 +185,5 @@ public class CaptureBeans {
     /** Sensitive content that nothing protects fails the start. */
     void start(@Observes Startup startup, CaptureDeployment deployment, ClassSettings settings, CaptureConfig config) {
         deployment.report().require(() -> settings.checkAtStart(config.channels()));
-        MarkedContent entities = new MarkedContent(Entity.class, Set.of(), false);
-        deployment.types().forEach(type -> {
-            entities.of(type.eventClass()).ifPresent(entity -> warnOfEntity(type.eventClass(), entity));
-        });
-    }
-
-    private static void warnOfEntity(Class<?> eventClass, String entity) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "OUTBOX-103 The event class {0} holds the JPA entity {1}, so all its properties"
-                        + " may end up in the payload. Use a record with only the fields that consumers"
-                        + " need.",
-                eventClass.getName(),
-                entity);
     }
 }

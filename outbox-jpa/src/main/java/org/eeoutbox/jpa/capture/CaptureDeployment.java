@@ -127,6 +127,7 @@ public class CaptureDeployment {
                 unmarked.checkAtStart();
             });
             problems.attempt(() -> used.qualified.checkAtStart(types));
+            problems.attempt(() -> used.generic.checkAtStart(types));
         }
         report.offer(ReadChecks.class, JsonbPayloadSerializer::reader);
         report.addPreview(() -> previewClasses(loader, config));

@@ -52,7 +52,7 @@ final class ClassSettings {
         Map<String, String> firedThrough = new HashMap<>();
         for (EventType type : types) {
             if (used.contains(type, config)) {
-                problems.attempt(() -> check(type));
+                problems.attempt(() -> payloads.check(type, used.fires(type, config)));
                 continue;
             }
             String name = type.eventClass().getName();
@@ -113,7 +113,7 @@ final class ClassSettings {
     }
 
     private void check(EventType type) {
-        payloads.check(type);
+        payloads.check(type, /* fired= */ true);
         unusedAndNotPassed.remove(type.eventClass());
     }
 }

@@ -3,7 +3,6 @@ package org.eeoutbox.jpa.capture;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.Sensitive;
 import org.eeoutbox.spi.PayloadSerializer;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +23,7 @@ public final class EncryptionRule {
                 serializer,
                 Optional.empty(),
                 /* strict= */ false,
-                new MarkedContent(Sensitive.class, sensitiveClasses, siblings));
+                MarkedContent.sensitive(serializer, sensitiveClasses, siblings));
     }
 
     /** Whether every event of a class is encrypted, whatever its values. */

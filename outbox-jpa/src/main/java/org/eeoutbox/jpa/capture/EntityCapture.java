@@ -11,7 +11,6 @@ import org.eeoutbox.jpa.EventRow;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.provider.EntityMapping;
 import org.eeoutbox.jpa.provider.JpaProvider;
-import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Schema;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +66,16 @@ final class EntityCapture {
         return prepare(em).drawsSequences();
     }
 
-    void persist(EntityManager em, List<PendingEvent> events, Function<PendingEvent, @Nullable Long> sequences) {
+    void persist(
+            EntityManager em,
+            List<PendingEvent> events,
+            Function<Map<String, String>, String> headerColumn,
+            Function<PendingEvent, @Nullable Long> sequences) {
         List<EventRow> rows = events.stream()
                 .map(event -> new EventRow(
                         event.id(),
                         event.message(),
-                        Headers.toColumn(event.headers()),
+                        headerColumn.apply(event.headers()),
                         event.shard(),
                         sequences.apply(event),
                         event.occurredAt().truncatedTo(ChronoUnit.MICROS)))

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.capture;
 
-import jakarta.persistence.Entity;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
@@ -12,6 +11,7 @@ import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.jpa.capture.metadata.DueTimes;
 import org.eeoutbox.jpa.capture.metadata.EventHeaders;
+import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadSerializer;
@@ -109,7 +109,7 @@ record EventType(
     }
 
     private static EventType checked(String origin, EventType type) {
-        if (isEntity(type.eventClass())) {
+        if (FiredClassCheck.isEntity(type.eventClass())) {
             throw new OutboxConfigurationException(
                     "The class " + type.eventClass().getName() + " is a JPA entity and an"
                             + " outbox event. Publish a record with only the fields that consumers need.");
@@ -120,11 +120,6 @@ record EventType(
             throw new OutboxConfigurationException(origin + " is invalid: " + e.getMessage(), e);
         }
         return type;
-    }
-
-    /** The proxy of one has no annotation itself. */
-    private static boolean isEntity(Class<?> type) {
-        return type != null && (type.isAnnotationPresent(Entity.class) || isEntity(type.getSuperclass()));
     }
 
     OutboxMessage message(Object event, PayloadSerializer serializer) {
@@ -141,6 +136,9 @@ record EventType(
         if (payload != null) {
             message.payload(payload);
         }
+        if (serializer instanceof DescribedPayload described) {
+            described.addHeaderTo(message);
+        }
         Class<?> actual = event instanceof Enum<?> constant ? constant.getDeclaringClass() : event.getClass();
         Subtypes.headers(eventClass, actual).forEach(message::header);
         return message.build();
@@ -153,7 +151,7 @@ record EventType(
     }
 
     private byte[] serialize(Object event, PayloadSerializer serializer) {
-        if (isEntity(event.getClass())) {
+        if (FiredClassCheck.isEntity(event.getClass())) {
             throw new OutboxPayloadException("An event of type " + type + " is a JPA entity, "
                     + event.getClass().getName() + ". Publish a record with only the fields that consumers need.");
         }
@@ -164,7 +162,10 @@ record EventType(
         } catch (RuntimeException | StackOverflowError e) {
             throw new OutboxPayloadException(
                     "An event of type " + type + " (" + event.getClass().getName() + ") cannot be serialised by "
-                            + serializer.getClass().getName() + ": see the cause.",
+                            + (serializer instanceof DescribedPayload described ? described.serializer() : serializer)
+                                    .getClass()
+                                    .getName()
+                            + ": see the cause.",
                     e);
         }
     }

@@ -10,10 +10,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.payload.SharedPayload;
@@ -49,11 +51,16 @@ final class EventWriter {
 
     /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this(sql, schema, Optional.empty(), Headers::toColumn);
+        this(sql, schema, Optional.empty(), escapingFor(sql, schema));
     }
 
     EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
-        this(sql, schema, Optional.of(entities), Headers::toColumn);
+        this(sql, schema, Optional.of(entities), escapingFor(sql, schema));
+    }
+
+    private static Function<Map<String, String>, String> escapingFor(TransactionSql sql, Schema schema) {
+        UnaryOperator<Set<Integer>> replaced = schema.dialect().replacedCharacters(() -> sql);
+        return headers -> Headers.toColumn(headers, replaced);
     }
 
     /** A writer for one event, whose headers have been encoded for its database. */
@@ -79,7 +86,7 @@ final class EventWriter {
         if (entities != null && entities.accepts(em, verbatim, events)) {
             boolean insertsDraw = isOneSequence(events) && entities.drawsSequences(em);
             explainConflict(() -> entities.persist(
-                    em, events, insertsDraw ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
+                    em, events, headerColumn, insertsDraw ? event -> CaptureDialect.DRAW : drawSequences(events)::get));
         } else {
             write(events);
         }

@@ -9,10 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.internal.payload.JsonText;
 import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.eeoutbox.jpa.payload.JsonbPayloadWriter;
@@ -52,7 +55,27 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
         if (reader == null) {
             reader = reader();
         }
-        return reader.read(new String(payload, StandardCharsets.UTF_8), type);
+        return reader.read(JsonText.of(payload), type);
+    }
+
+    @Override
+    public ValueShape shapeOf(Type type) {
+        return writer.shapeOf(type);
+    }
+
+    @Override
+    public Set<Class<?>> writtenClasses(Class<?> eventClass) {
+        return writer.writtenClasses(eventClass);
+    }
+
+    @Override
+    public Set<Class<?>> writtenClassesOf(Object event) {
+        return writer.writtenClassesOf(event);
+    }
+
+    /** The date patterns of a class that would be written in the JVM's default locale. */
+    List<String> localeProblems(Class<?> eventClass) {
+        return writer.localeProblems(eventClass);
     }
 
     @Override
@@ -61,9 +84,7 @@ public final class JsonbPayloadSerializer implements PayloadSerializer, Inspecte
                 .flatMap(type -> Stream.ofNullable(FORMAT_MODULES.get(type.getName())))
                 .map(module -> "JSON-B cannot write the generated class " + eventClass.getName() + ". Add org.eeoutbox:"
                         + module + " to the application.");
-        return Stream.of(generated, writer.refusals(eventClass).stream(), writer.localeWarnings(eventClass).stream())
-                .flatMap(messages -> messages)
-                .toList();
+        return Stream.concat(generated, writer.refusals(eventClass).stream()).toList();
     }
 
     /**

@@ -15,6 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.spi.PayloadSerializer;
 
 /** Finds what has an annotation in classes and in whatever they are made of. Safe for use by several threads. */
 final class MarkedContent {
@@ -22,20 +26,35 @@ final class MarkedContent {
     private final Class<? extends Annotation> mark;
     private final Set<String> classes;
     private final boolean siblings;
+    private final Function<Class<?>, Optional<Class<?>>> mixIns;
     private final Map<Class<?>, Optional<String>> known = new ConcurrentHashMap<>();
 
     MarkedContent(Class<? extends Annotation> mark) {
-        this(mark, Set.of(), true);
+        this(mark, Set.of(), true, type -> Optional.empty());
     }
 
     /**
      * The named classes count as marked. With {@code siblings}, a class also has the content of the other subclasses of its
-     * sealed supertypes.
+     * sealed supertypes. It always has that of its mix-in.
      */
-    MarkedContent(Class<? extends Annotation> mark, Set<String> classes, boolean siblings) {
+    MarkedContent(
+            Class<? extends Annotation> mark,
+            Set<String> classes,
+            boolean siblings,
+            Function<Class<?>, Optional<Class<?>>> mixIns) {
+        this.mixIns = mixIns;
         this.siblings = siblings;
         this.mark = mark;
         this.classes = classes;
+    }
+
+    /** Finds what is {@link Sensitive} in the payloads of a serializer. */
+    static MarkedContent sensitive(PayloadSerializer serializer, Set<String> classes, boolean siblings) {
+        return new MarkedContent(
+                Sensitive.class,
+                classes,
+                siblings,
+                type -> serializer instanceof InspectedSerializer own ? own.mixInOf(type) : Optional.empty());
     }
 
     /** The first such content of a class, as text for a message; empty if there is none. */
@@ -79,8 +98,9 @@ final class MarkedContent {
     }
 
     private String searchClass(Class<?> type, boolean subclasses, Set<Type> seen) {
-        if (type.isPrimitive() || type.getName().startsWith("java.")) {
-            return null;
+        String mixedIn = mixIns.apply(type).map(mixIn -> search(mixIn, seen)).orElse(null);
+        if (mixedIn != null || type.isPrimitive() || type.getName().startsWith("java.")) {
+            return mixedIn;
         }
         if (isMarked(type) || classes.contains(type.getName())) {
             return type.getName();

@@ -9,14 +9,12 @@ import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.payload.PayloadFormats;
 import org.eeoutbox.jpa.payload.ExposedFieldCheck;
-import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.eeoutbox.spi.MappedEvent;
 import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadProtector;
@@ -32,7 +30,7 @@ final class Payloads {
     private final Protection standard;
     private final PayloadFormats formats;
     private final Config config;
-    private final FiredClassCheck firedClasses;
+    private final WrittenParts written;
     private final Map<Class<?>, Optional<Formatted>> byClass = new ConcurrentHashMap<>();
 
     /** The protection is that of the application's serializer. */
@@ -40,7 +38,7 @@ final class Payloads {
         this.standard = standard.checking(new ExposedFieldCheck(config));
         this.formats = formats;
         this.config = config;
-        this.firedClasses = new FiredClassCheck(config);
+        this.written = this.standard.writtenParts(config);
     }
 
     /** Reads the application's settings and formats. */
@@ -50,8 +48,8 @@ final class Payloads {
             Config config,
             ClassLoader loader) {
         ConfigReader settings = new ConfigReader(config);
-        MarkedContent sensitive = new MarkedContent(
-                Sensitive.class,
+        MarkedContent sensitive = MarkedContent.sensitive(
+                serializer,
                 sensitiveClasses(config, loader),
                 settings.get(Setting.PAYLOAD_ENCRYPT_SIBLINGS).flag());
         boolean strict = settings.get(Setting.PAYLOAD_STRICT).flag();
@@ -77,14 +75,14 @@ final class Payloads {
         }
     }
 
-    /** Fails the deployment for a class whose events could not be stored or published. */
-    void check(EventType type) {
+    /** Fails the deployment for a class whose events could not be stored or published. What concerns only writing is skipped unless it is fired. */
+    void check(EventType type, boolean fired) {
         Optional<Formatted> formatted = formatted(type);
         Protection protection = formatted.map(Formatted::protection).orElse(standard);
         Problems problems = new Problems();
-        problems.attempt(() -> protection.check(type.eventClass()));
-        if (protection.writesWithJsonb()) {
-            problems.attempt(() -> firedClasses.check(type.eventClass()));
+        problems.attempt(() -> protection.check(type.eventClass(), fired));
+        if (fired && formatted.isEmpty()) {
+            problems.attempt(() -> written.checkClass(type.eventClass()));
         }
         problems.throwIfAny();
         if (PayloadFormats.kafkaSerializer(type.channel(), config).isEmpty()) {
@@ -106,11 +104,11 @@ final class Payloads {
     OutboxMessage message(EventType type, Object event) {
         Formatted formatted = formats.all().isEmpty() ? null : formatted(type).orElse(null);
         if (formatted == null) {
-            if (standard.writesWithJsonb()) {
-                // The deployment may not have known the class.
-                firedClasses.check(event.getClass());
-            }
-            OutboxMessage message = type.message(event, standard.serializerOf(event));
+            // The deployment may not have known the class.
+            written.checkClass(event.getClass());
+            Set<Class<?>> classes = standard.classesOf(event);
+            written.checkValues(event, classes);
+            OutboxMessage message = standard.message(type, event, classes);
             standard.written(event);
             return message;
         }

@@ -5,10 +5,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.payload.ExposedField;
+import org.eeoutbox.internal.payload.FieldsHeader;
+import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.jpa.payload.ClassChecks;
 import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.PayloadInspector;
@@ -72,8 +76,9 @@ final class Protection {
         return new Protection(serializer, protector, strict, content, exposed::check);
     }
 
-    boolean writesWithJsonb() {
-        return serializer instanceof JsonbPayloadSerializer;
+    /** The check of the classes that the serializer writes. */
+    WrittenParts writtenParts(Config config) {
+        return new WrittenParts(serializer, inspector, config);
     }
 
     /** The first sensitive content that a class declares. */
@@ -91,8 +96,15 @@ final class Protection {
 
     /** Refuses a class of events at the start of the application. */
     void check(Class<?> eventClass) {
+        check(eventClass, true);
+    }
+
+    /** Of a class that the application only consumes, it needs only the key. */
+    void check(Class<?> eventClass, boolean fired) {
         Problems problems = new Problems();
-        problems.attempt(() -> checks.deployed(eventClass));
+        if (fired) {
+            problems.attempt(() -> checks.deployed(eventClass));
+        }
         sensitiveContent(eventClass)
                 .filter(found -> protecting.isEmpty())
                 .ifPresent(found -> problems.add(found + CURE));
@@ -106,16 +118,39 @@ final class Protection {
 
     /** What an event is to be serialised by; its class may be one that nobody has seen at the start. */
     PayloadSerializer serializerOf(Object event) {
-        Optional<String> found = sensitiveValue(event);
-        return found.isEmpty()
-                ? serializer
-                : protecting.orElseThrow(() -> new OutboxPayloadException(found.get() + CURE));
+        return isProtected(classesOf(event)) ? protecting.orElseThrow() : serializer;
+    }
+
+    /** Writes an event whose values have these classes. The outbox's own serializers also get the {@link FieldsHeader}. */
+    OutboxMessage message(EventType type, Object event, Set<Class<?>> classes) {
+        boolean encrypted = isProtected(classes);
+        if (!(serializer instanceof InspectedSerializer inspected)) {
+            return type.message(event, encrypted ? protecting.orElseThrow() : serializer);
+        }
+        DescribedPayload payload = new DescribedPayload(inspected, classes, encrypted ? protector.orElseThrow() : null);
+        return type.message(event, payload);
+    }
+
+    private boolean isProtected(Set<Class<?>> classes) {
+        Optional<String> found = sensitiveAmong(classes);
+        if (found.isPresent() && protecting.isEmpty()) {
+            throw new OutboxPayloadException(found.get() + CURE);
+        }
+        return found.isPresent();
+    }
+
+    /** The classes of all values that may reach the payload. */
+    Set<Class<?>> classesOf(Object event) {
+        return generatedParts(event.getClass()).orElseGet(() -> inspector.classesOf(event));
     }
 
     /** The first sensitive content among the classes of an event's values. */
     Optional<String> sensitiveValue(Object event) {
-        Optional<Set<Class<?>>> generated = generatedParts(event.getClass());
-        for (Class<?> part : generated.isPresent() ? generated.get() : inspector.classesOf(event)) {
+        return sensitiveAmong(classesOf(event));
+    }
+
+    private Optional<String> sensitiveAmong(Set<Class<?>> classes) {
+        for (Class<?> part : classes) {
             Optional<String> found = content.of(part);
             if (found.isPresent()) {
                 return found;
@@ -135,11 +170,12 @@ final class Protection {
         @Override
         public byte[] serialize(Object event) {
             byte[] payload = serializer.serialize(event);
-            return payload == null
-                    ? null
-                    : Objects.requireNonNull(
-                            protector.protect(payload),
-                            () -> protector.getClass().getName() + " returned null");
+            return payload == null ? null : protect(protector, payload);
         }
+    }
+
+    static byte[] protect(PayloadProtector protector, byte[] clear) {
+        return Objects.requireNonNull(
+                protector.protect(clear), () -> protector.getClass().getName() + " returned null");
     }
 }

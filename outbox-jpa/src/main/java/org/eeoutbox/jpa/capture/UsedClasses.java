@@ -35,6 +35,7 @@ final class UsedClasses {
     record PayloadClass(Class<?> type, String channel, Class<?> consumer) {}
 
     final FiredClasses fired = new FiredClasses();
+    final GenericEvents generic = new GenericEvents();
     final QualifiedConsumers qualified = new QualifiedConsumers();
     final Set<PayloadClass> payloadClasses = ConcurrentHashMap.newKeySet();
 
@@ -46,6 +47,7 @@ final class UsedClasses {
         }
         fired.add(type);
         qualified.addInjections(type);
+        generic.addInjections(type);
         for (AnnotatedMethod<?> annotated : type.getMethods()) {
             Method method = annotated.getJavaMember();
             if (!method.isBridge() && Stream.of(method.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)) {
@@ -60,11 +62,16 @@ final class UsedClasses {
     private void addPayloadClasses(ConsumerSignature consumer) {
         for (var parameter : consumer.method().getParameters()) {
             Type type = consumer.resolve(parameter.getParameterizedType());
-            if (type instanceof ParameterizedType generic) {
-                boolean message = generic.getRawType()
-                        .getTypeName()
-                        .equals("org.eclipse.microprofile.reactive.messaging.Message");
-                type = message ? consumer.resolve(generic.getActualTypeArguments()[0]) : generic.getRawType();
+            if (type instanceof ParameterizedType message
+                    && message.getRawType()
+                            .getTypeName()
+                            .equals("org.eclipse.microprofile.reactive.messaging.Message")) {
+                type = consumer.resolve(message.getActualTypeArguments()[0]);
+            }
+            if (type instanceof ParameterizedType withArguments
+                    && !parameter.isAnnotationPresent(ConsumedEvent.class)) {
+                generic.addConsumer(consumer, withArguments);
+                type = withArguments.getRawType();
             }
             if (type instanceof Class<?> plain && !parameter.isAnnotationPresent(ConsumedEvent.class)) {
                 consumer.channels()
@@ -80,17 +87,19 @@ final class UsedClasses {
     private void addParameter(Type type, List<String> channels) {
         if (type instanceof Class<?> plain) {
             consumed.add(new Parameter(plain, channels));
-        } else if (type instanceof ParameterizedType generic) {
-            addParameter(generic.getRawType(), channels);
-            Stream.of(generic.getActualTypeArguments()).forEach(each -> addParameter(each, channels));
+        } else if (type instanceof ParameterizedType container) {
+            addParameter(container.getRawType(), channels);
+            Stream.of(container.getActualTypeArguments()).forEach(each -> addParameter(each, channels));
         }
     }
 
     boolean contains(EventType event, Config config) {
+        return fires(event, config) || consumed.stream().anyMatch(each -> each.takes(event));
+    }
+
+    boolean fires(EventType event, Config config) {
         boolean mapped = !event.eventClass().isAnnotationPresent(Outboxed.class);
-        return mapped
-                || fired.contains(event.eventClass(), config)
-                || consumed.stream().anyMatch(each -> each.takes(event));
+        return mapped || fired.contains(event.eventClass(), config);
     }
 
     /** Describes an {@code Event} of a supertype that could fire an otherwise unused class. */

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
@@ -138,6 +140,11 @@ public interface CaptureDialect {
      */
     default Optional<String> encodingProblem(Connection connection) throws SQLException {
         return Optional.empty();
+    }
+
+    /** Returns a function that finds, among code points, those that the transaction's connection would silently replace. */
+    default UnaryOperator<Set<Integer>> replacedCharacters(Supplier<? extends CallerSql> sql) {
+        return characters -> Set.of();
     }
 
     /** Like {@link #encodingProblem(Connection)}, within the application's transaction. */

@@ -16,7 +16,6 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.ReceivedEvent;
-import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -24,7 +23,7 @@ import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.consumer.SharedTransaction;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.payload.JsonText;
-import org.eeoutbox.internal.payload.UnmatchedProperties;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.jpa.capture.FiredTypes;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
@@ -33,7 +32,6 @@ import org.eeoutbox.jpa.inbox.transaction.ThreadTransaction;
 import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 import org.eeoutbox.jpa.inbox.transport.TransportMetadata;
 import org.eeoutbox.jpa.payload.JsonbPayloadReader;
-import org.eeoutbox.jpa.payload.RenameSearch;
 import org.eeoutbox.jpa.wiring.stores.CurrentStore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -79,23 +77,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
     }
 
     @Override
-    public List<String> readProblems(Type type, boolean writtenByJsonb) {
-        return reader.readProblems(type, writtenByJsonb);
+    public List<String> readProblems(Type type, boolean writtenByJsonb, Config config) {
+        return reader.readProblems(type, writtenByJsonb, config);
     }
 
     @Override
-    public List<Mistake> readMistakes(Type type, Config config) {
-        return reader.readMistakes(type, config);
-    }
-
-    @Override
-    public List<String> readWarnings(Type type) {
-        return reader.readWarnings(type);
-    }
-
-    @Override
-    public List<UnmatchedProperties> compare(byte[] payload, Type type) {
-        return RenameSearch.run(JsonText.of(payload), type);
+    public ValueShape shapeOf(Type type) {
+        return reader.shapeOf(type);
     }
 
     @Override

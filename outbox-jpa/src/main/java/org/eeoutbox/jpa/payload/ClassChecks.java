@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.payload;
 
 import jakarta.enterprise.context.ContextNotActiveException;
-import jakarta.persistence.Entity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +13,6 @@ import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.payload.InspectedSerializer;
-import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.PayloadSerializer;
 
 /**
@@ -91,13 +89,9 @@ public final class ClassChecks {
         }
         GraphWalk walk = inspector.walk(event);
         boolean reported = !walk.problems.isEmpty() || !walk.readProblems.isEmpty();
-        return reported || walk.classes.stream().anyMatch(ClassChecks::isEntity)
+        return reported || walk.classes.stream().anyMatch(FiredClassCheck::isEntity)
                 ? declared
-                : new Findings(List.of(), ReadBack.problems(event, inspected), List.of());
-    }
-
-    private static boolean isEntity(Class<?> type) {
-        return EventClasses.hierarchy(type).stream().anyMatch(each -> each.isAnnotationPresent(Entity.class));
+                : new Findings(List.of(), ReadBack.problems(event, inspected, walk.classes), List.of());
     }
 
     private Findings findings(Class<?> eventClass) {

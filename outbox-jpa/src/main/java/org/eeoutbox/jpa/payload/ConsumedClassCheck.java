@@ -3,16 +3,15 @@ package org.eeoutbox.jpa.payload;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
-import jakarta.json.bind.annotation.JsonbVisibility;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,11 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.reflect.EventClasses;
 
 /**
- * Finds the parts of a consumer's class that JSON-B cannot read, or would read differently from Jackson. A finding can fail the
+ * Finds the parts of a consumer's class that JSON-B cannot read, or that have annotations of Jackson which it would ignore. A finding can fail the
  * deployment, so it follows only what JSON-B sets, and accepts fields that may be constant or derived.
  *
  * <p>The check skips what an adapter, a deserializer or a payload format reads. It accepts Jackson's annotations on an
@@ -35,7 +33,7 @@ import org.eeoutbox.internal.reflect.EventClasses;
  */
 final class ConsumedClassCheck {
 
-    static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
+    private static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
             + " (Jackson then reads and writes all events, and ignores @JsonbCreator and @JsonbProperty)";
 
     /** A type argument, with the arguments of the class in which it was written. */
@@ -45,47 +43,25 @@ final class ConsumedClassCheck {
     private final boolean writtenByJsonb;
     private final Set<Type> visited = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
-    private final Set<Class<?>> withoutProblems = new LinkedHashSet<>();
+    private final AcceptedClasses accepted;
     private final Set<Class<?>> beans = new LinkedHashSet<>();
-    private final Set<Class<?>> enumKeys = new LinkedHashSet<>();
 
-    private ConsumedClassCheck(boolean johnzon, boolean writtenByJsonb) {
+    private ConsumedClassCheck(boolean johnzon, boolean writtenByJsonb, AcceptedClasses accepted) {
         this.johnzon = johnzon;
         this.writtenByJsonb = writtenByJsonb;
+        this.accepted = accepted;
     }
 
-    static List<String> problems(Type type, boolean johnzon, boolean writtenByJsonb) {
-        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, writtenByJsonb);
+    /** Returns one message for each problem. Johnzon's date patterns are checked only if it reads the class. */
+    static List<String> problems(
+            Type type, boolean johnzon, boolean datesByJohnzon, boolean writtenByJsonb, Config config) {
+        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, writtenByJsonb, new AcceptedClasses(config));
         check.visit(type, Map.of());
-        return List.copyOf(check.problems);
-    }
-
-    /** The classes whose properties JSON-B sets when it reads a type. */
-    static Set<Class<?>> parts(Type type, boolean johnzon) {
-        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, /* writtenByJsonb= */ true);
-        check.visit(type, Map.of());
-        return check.beans;
-    }
-
-    /** Finds the {@link ReadDifferences} of those parts of another producer's event that have no {@link #problems}. */
-    static List<Mistake> mistakes(Type type, boolean johnzon, Config config) {
-        ConsumedClassCheck check = new ConsumedClassCheck(johnzon, /* writtenByJsonb= */ false);
-        check.visit(type, Map.of());
-        List<ClassDifferences> found = new ArrayList<>();
-        for (Class<?> part : check.withoutProblems) {
-            if (part.isEnum()) {
-                found.add(ReadDifferences.ofEnum(part));
-            } else if (!hasOwnVisibility(part)) {
-                found.add(ReadDifferences.ofBean(part, ReadProperty.of(part)));
-            }
+        check.beans.forEach(bean -> check.problems.addAll(LocaleFormats.ofNumbers(bean)));
+        if (datesByJohnzon) {
+            check.problems.addAll(LocaleFormats.ofDates(check.beans));
         }
-        check.enumKeys.stream()
-                .filter(key -> !check.visited.contains(key))
-                .forEach(key -> found.add(ReadDifferences.ofEnumKey(key)));
-        return found.stream()
-                .filter(each -> each.isMistake(config))
-                .map(ClassDifferences::inReading)
-                .toList();
+        return List.copyOf(check.problems);
     }
 
     private void visit(Type type, Map<Type, Argument> scope) {
@@ -103,11 +79,8 @@ final class ConsumedClassCheck {
             Type[] arguments = generic.getActualTypeArguments();
             if (DeclaredTypes.isContainer(raw)) {
                 visit(arguments[arguments.length - 1], scope);
-                if (arguments.length == 2
-                        && arguments[0] instanceof Class<?> key
-                        && key.isEnum()
-                        && hasDefaultMapping(key)) {
-                    enumKeys.add(key);
+                if (arguments[0] instanceof Class<?> key && key.isEnum()) {
+                    visit(key, scope);
                 }
             } else if (visited.add(type)) {
                 visitClass(raw, bind(generic, scope));
@@ -135,7 +108,7 @@ final class ConsumedClassCheck {
             return;
         }
         if (type.isEnum()) {
-            reportIgnored(type, writtenByJsonb ? List.of() : IgnoredAnnotations.ofEnum(type));
+            checkForeign(type, List.of());
             return;
         }
         JsonbTypeInfo subtypes = type.getAnnotation(JsonbTypeInfo.class);
@@ -152,18 +125,11 @@ final class ConsumedClassCheck {
     private void visitBean(Class<?> type, Map<Type, Argument> arguments) {
         beans.add(type);
         Collection<ReadProperty> properties = ReadProperty.of(type);
-        if (hasOwnVisibility(type)) {
-            for (ReadProperty property : properties) {
-                if (property.type == null && property.field != null && !property.isFinal()) {
-                    property.type = property.field.getGenericType();
-                }
-            }
-        }
         Optional<String> reason = whyNotCreated(type).or(() -> whyNotSet(type, properties));
         if (reason.isPresent()) {
             reportUnreadable(type, reason.get());
-        } else if (!writtenByJsonb) {
-            reportIgnored(type, IgnoredAnnotations.ofBean(type, properties));
+        } else {
+            checkForeign(type, properties);
         }
         Map<Type, Argument> scope = arguments;
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
@@ -200,7 +166,7 @@ final class ConsumedClassCheck {
                 || !hasDefaultMapping(argument)
                 || Creators.of(argument).isPresent()
                 || inherits(argument, JsonbTypeInfo.class)
-                || IgnoredAnnotations.tellJacksonHowToRead(argument)
+                || JacksonAnnotations.areIn(argument)
                 || (!Modifier.isAbstract(argument.getModifiers())
                         && Stream.of(argument.getDeclaredConstructors())
                                 .anyMatch(each -> each.getParameterCount() == 0));
@@ -272,32 +238,57 @@ final class ConsumedClassCheck {
                 "its fields " + names + " are final or have no public getter or setter. " + Creators.ADD_ONE);
     }
 
-    private static boolean hasOwnVisibility(Class<?> type) {
-        return inherits(type, JsonbVisibility.class)
-                || EventClasses.hierarchy(type).stream()
-                        .anyMatch(each -> each.getPackage().isAnnotationPresent(JsonbVisibility.class));
-    }
-
     private static boolean inherits(Class<?> type, Class<? extends Annotation> annotation) {
         return EventClasses.hierarchy(type).stream().anyMatch(each -> each.isAnnotationPresent(annotation));
     }
 
     private void reportUnreadable(Class<?> type, String reason) {
-        String jackson = IgnoredAnnotations.tellJacksonHowToRead(type)
+        String jackson = JacksonAnnotations.areIn(type)
                 ? " To read it by its Jackson annotations instead, " + ADD_JACKSON + "."
                 : "";
         problems.add("JSON-B cannot read " + type.getName() + ": " + reason + jackson);
     }
 
-    private void reportIgnored(Class<?> type, List<String> annotations) {
-        if (annotations.isEmpty()) {
-            withoutProblems.add(type);
-        } else {
-            String alternative = type.isEnum()
-                    ? "give the enum a @JsonbTypeAdapter."
-                    : "use JSON-B's annotations, such as @JsonbProperty, @JsonbTransient, @JsonbDateFormat or @JsonbTypeAdapter.";
-            problems.add("JSON-B reads " + type.getName() + " and ignores Jackson's " + String.join(", ", annotations)
-                    + ", so values can be missing or wrong. Either " + ADD_JACKSON + ", or " + alternative);
+    /** Checks a class whose payloads another library may have written. */
+    private void checkForeign(Class<?> type, Collection<ReadProperty> properties) {
+        if (writtenByJsonb || accepted.contains(type)) {
+            return;
         }
+        List<String> ignored = JacksonAnnotations.ignoredIn(type, JacksonAnnotations.Direction.READING);
+        List<String> unset = properties.stream()
+                .filter(each -> Creators.of(type).isEmpty() && !type.isRecord() && isFinalState(each))
+                .map(each -> each.name)
+                .toList();
+        if (!ignored.isEmpty()) {
+            problems.add("JSON-B reads " + type.getName() + " and ignores Jackson's " + String.join(", ", ignored)
+                    + ", so values can be missing or wrong. " + fixFor(type) + AcceptedClasses.ifMeant(type));
+        } else if (!unset.isEmpty()) {
+            problems.add("JSON-B does not set the final fields " + unset + " of " + type.getName()
+                    + ". Remove 'final', or " + ADD_JACKSON + "." + AcceptedClasses.ifMeant(type));
+        }
+    }
+
+    /** A final text, number or enum may be a constant. If it is not, the delivery fails and names it. */
+    private static boolean isFinalState(ReadProperty property) {
+        Field field = property.field;
+        if (field == null
+                || !property.isFinal()
+                || property.isTransient()
+                || property.annotations.stream()
+                        .anyMatch(each -> MappingProblems.jacksonName(each).equals("JsonIgnore"))) {
+            return false;
+        }
+        Class<?> value = field.getType();
+        return (property.hasGetter || Modifier.isPublic(field.getModifiers()))
+                && !(value.isPrimitive() || value.isEnum() || value == String.class || value == Integer.class);
+    }
+
+    /** The ways out for a class with annotations of Jackson. */
+    static String fixFor(Class<?> type) {
+        return "Either " + ADD_JACKSON + ", or "
+                + (type.isEnum()
+                        ? "give the enum a @JsonbTypeAdapter."
+                        : "put JSON-B's annotations beside them, such as @JsonbProperty, @JsonbTransient, @JsonbDateFormat or"
+                                + " @JsonbTypeAdapter. For a field such as isPaid or eTag, put them on its accessors.");
     }
 }

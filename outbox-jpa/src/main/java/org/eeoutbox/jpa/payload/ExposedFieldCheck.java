@@ -28,9 +28,9 @@ public final class ExposedFieldCheck {
         }
         List<Mistake> mistakes = new ArrayList<>();
         for (ExposedField field : fields) {
-            if (!passed.contains(field) && !ClassDifferences.isAccepted(field.owner(), config)) {
+            if (!passed.contains(field) && !new AcceptedClasses(config).contains(field.owner())) {
                 String ifMeant =
-                        "mark the getter " + field.publishing() + ", or " + ClassDifferences.howToAccept(field.owner());
+                        "mark the getter " + field.publishing() + ", or " + AcceptedClasses.howToAccept(field.owner());
                 mistakes.add(new Mistake(field.problem(), field.fix(), ifMeant));
             }
         }

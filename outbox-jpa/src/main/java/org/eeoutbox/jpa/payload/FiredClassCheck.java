@@ -1,129 +1,66 @@
 package org.eeoutbox.jpa.payload;
 
-import jakarta.json.bind.annotation.JsonbTypeAdapter;
-import jakarta.json.bind.annotation.JsonbTypeInfo;
-import jakarta.json.bind.annotation.JsonbTypeSerializer;
-import java.lang.reflect.GenericArrayType;
+import jakarta.persistence.Entity;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.config.Mistake;
-import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.jpa.payload.JacksonAnnotations.Direction;
+import org.jspecify.annotations.Nullable;
 
-/** Reports the {@link WriteDifferences} of the classes that JSON-B writes, and of their declared parts. Thread-safe. */
+/** Finds what must not be written, among the classes whose properties a payload has. Thread-safe. */
 public final class FiredClassCheck {
+    private final AcceptedClasses accepted;
 
-    private final Config config;
-    private final Set<Class<?>> passed = ConcurrentHashMap.newKeySet();
-
+    /** The configuration may accept a class as it is. */
     public FiredClassCheck(Config config) {
-        this.config = config;
+        this.accepted = new AcceptedClasses(config);
     }
 
-    /** Throws if the class or one of its parts has a mistake. */
-    public void check(Class<?> eventClass) {
-        if (passed.contains(eventClass)) {
-            return;
-        }
-        synchronized (this) {
-            Search search = new Search();
-            search.visit(eventClass);
-            Mistake.refuse(search.mistakes);
-            passed.addAll(search.visited);
-        }
+    /** Includes the proxies of entities, which have no annotation themselves. */
+    public static boolean isEntity(Class<?> type) {
+        return entityOf(type) != null;
     }
 
-    private final class Search {
-        private final Set<Class<?>> visited = new HashSet<>();
-        private final List<Mistake> mistakes = new ArrayList<>();
+    private static @Nullable Class<?> entityOf(@Nullable Class<?> type) {
+        return type == null || type.isAnnotationPresent(Entity.class) ? type : entityOf(type.getSuperclass());
+    }
 
-        void visit(Type type) {
-            if (type instanceof ParameterizedType generic) {
-                visit(generic.getRawType());
-                visitArguments(generic);
-            } else if (type instanceof WildcardType wildcard) {
-                visit(wildcard.getUpperBounds()[0]);
-            } else if (type instanceof GenericArrayType array) {
-                visit(array.getGenericComponentType());
-            } else if (type instanceof Class<?> plain && !passed.contains(plain) && visited.add(plain)) {
-                try {
-                    visitClass(plain);
-                } catch (RuntimeException | LinkageError e) {
-                    // For example, the class names an absent optional dependency. That must not fail its events.
-                    Log.named("org.eeoutbox.capture")
-                            .log(System.Logger.Level.DEBUG, "Could not check the class " + plain.getName(), e);
-                }
+    /** Reports the entities, which would be published with all their properties, and without their lazy associations. */
+    public List<String> entities(Class<?> eventClass, Collection<Class<?>> written) {
+        List<String> problems = new ArrayList<>();
+        for (Class<?> part : written) {
+            Class<?> entity = entityOf(part);
+            if (entity != null && part != eventClass && !accepted.contains(entity)) {
+                problems.add("The event class " + eventClass.getName() + " holds the JPA entity " + entity.getName()
+                        + ", so all its properties would be published, and its lazy associations could be lost. Use a"
+                        + " record with only the fields that consumers need, or mark the property @JsonbTransient."
+                        + AcceptedClasses.ifMeant(entity));
             }
         }
+        return problems;
+    }
 
-        /** A typed id, such as {@code Id<Order>}, holds no value of its argument. */
-        private void visitArguments(ParameterizedType type) {
-            Class<?> raw = (Class<?>) type.getRawType();
-            if (DeclaredTypes.isContainer(raw)
-                    || Property.of(raw).stream().anyMatch(each -> !(each.type() instanceof Class<?>))) {
-                List.of(type.getActualTypeArguments()).forEach(this::visit);
+    /** Reports Jackson's annotations, and the formats that depend on the JVM's locale, in classes that JSON-B writes. */
+    public List<String> withJsonb(Set<Class<?>> written) {
+        List<String> problems = new ArrayList<>();
+        for (Class<?> part : written) {
+            problems.addAll(LocaleFormats.ofNumbers(part));
+            // ClassChecks reports a class that has problems, and a subclass shows what it inherits.
+            if (accepted.contains(part)
+                    || (!part.isEnum() && Modifier.isAbstract(part.getModifiers()))
+                    || !new Shape(part).problems.isEmpty()) {
+                continue;
+            }
+            List<String> ignored = JacksonAnnotations.ignoredIn(part, Direction.WRITING);
+            if (!ignored.isEmpty()) {
+                problems.add("JSON-B writes " + part.getName() + " and ignores Jackson's " + String.join(", ", ignored)
+                        + ". " + ConsumedClassCheck.fixFor(part) + " Both may change the payload, so prepare its"
+                        + " consumers first." + AcceptedClasses.ifMeant(part));
             }
         }
-
-        private void visitClass(Class<?> type) {
-            if (type.isArray()) {
-                visit(type.getComponentType());
-                return;
-            }
-            if (type.isPrimitive() || Shape.isLibrary(type) || DeclaredTypes.isContainer(type)) {
-                return;
-            }
-            Shape shape = new Shape(type);
-            if (shape.customised) {
-                return;
-            }
-            if (type.isEnum()) {
-                add(WriteDifferences.ofEnum(type));
-                return;
-            }
-            List<Property> properties = Property.of(type).stream()
-                    .filter(each -> !each.isTransient())
-                    .toList();
-            // ClassChecks reports a class that has problems.
-            if (shape.problems.isEmpty() && !Modifier.isAbstract(type.getModifiers())) {
-                add(WriteDifferences.ofBean(type, properties));
-            }
-            for (Property property : properties) {
-                if (property.isVisible()
-                        && !property.has(JsonbTypeAdapter.class)
-                        && !property.has(JsonbTypeSerializer.class)) {
-                    visit(property.type());
-                }
-            }
-            visitHierarchy(type);
-        }
-
-        private void visitHierarchy(Class<?> type) {
-            for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
-                if (owner.getGenericSuperclass() instanceof ParameterizedType parent) {
-                    visitArguments(parent);
-                }
-            }
-            if (type.isSealed()) {
-                List.of(type.getPermittedSubclasses()).forEach(this::visit);
-            }
-            JsonbTypeInfo subtypes = type.getAnnotation(JsonbTypeInfo.class);
-            if (subtypes != null) {
-                List.of(subtypes.value()).forEach(subtype -> visit(subtype.type()));
-            }
-        }
-
-        private void add(ClassDifferences differences) {
-            if (differences.isMistake(config)) {
-                mistakes.add(differences.inWriting());
-            }
-        }
+        return problems;
     }
 }

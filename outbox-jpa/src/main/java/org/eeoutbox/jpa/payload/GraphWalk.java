@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.payload;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -20,7 +21,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.ExposedField;
-import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +33,10 @@ final class GraphWalk {
     private static final int MAX_OBJECTS = 2_000_000;
 
     final Set<Class<?>> classes = new LinkedHashSet<>();
+
+    /** Those that JSON-B writes by its default mapping. */
+    final Set<Class<?>> written = new LinkedHashSet<>();
+
     final Set<String> problems = new LinkedHashSet<>();
 
     /** What is written completely, but not as it was meant, or would reach a typed consumer changed. */
@@ -49,7 +53,7 @@ final class GraphWalk {
     boolean indirectNode;
 
     private final Object event;
-    private final DeclaredTypes declaredTypes;
+
     private final Function<Class<?>, Shape> shapes;
     private final Set<Object> ancestors = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private final Set<Object> queued = Collections.newSetFromMap(new IdentityHashMap<>(0));
@@ -67,8 +71,7 @@ final class GraphWalk {
         }
     }
 
-    GraphWalk(Object event, Function<Class<?>, Shape> shapes, DeclaredTypes declaredTypes) {
-        this.declaredTypes = declaredTypes;
+    GraphWalk(Object event, Function<Class<?>, Shape> shapes) {
         this.event = event;
         this.shapes = shapes;
     }
@@ -84,7 +87,7 @@ final class GraphWalk {
         }
     }
 
-    private void visitWritten(@Nullable Object value, @Nullable Declared declared) {
+    private void visitWritten(@Nullable Object value, @Nullable AccessibleObject via) {
         if (value == null || Shape.isScalar(value.getClass())) {
             return;
         }
@@ -97,19 +100,16 @@ final class GraphWalk {
             throw refusal("contains a cycle through " + value.getClass().getName()
                     + ". Refer to the object by its id, or mark the back reference @JsonbTransient.");
         }
+        written.add(value.getClass());
         problems.addAll(shape.problems);
         readProblems.addAll(shape.warnings);
+        readProblems.addAll(shape.localeFormats);
         shape.exposed.forEach(exposed::add);
         if (shape.hibernateProxy) {
-            proxy = (declared == null ? "it" : declared.origin()) + " holds a Hibernate proxy of the entity "
+            proxy = (via instanceof Member member ? originOf(member) : "it") + " holds a Hibernate proxy of the entity "
                     + value.getClass().getSuperclass().getName();
         }
-        if (declared != null) {
-            declaredTypes.problem(declared, value.getClass()).ifPresent(readProblems::add);
-        }
-        if (shape.initialValues != null) {
-            shape.initialValues.check(value, readProblems);
-        }
+
         if (value instanceof Locale locale && locale.hasExtensions()) {
             problems.add("JSON-B omits the extensions of a java.util.Locale from the payload. Use its language tag.");
         }
@@ -121,19 +121,24 @@ final class GraphWalk {
         });
         for (Object element : elements(value)) {
             indirectNode |= isNode(element);
-            visitWritten(element, declared);
+            visitWritten(element, via);
         }
         for (AccessibleObject member : shape.written) {
-            Declared own = shape.declared.get(member);
+
             Object part = read(member, value);
             indirectNode |= isNode(part)
                     && !JacksonTrees.isAdapted(
                             member instanceof Field field ? field.getType() : ((Method) member).getReturnType());
-            visitWritten(part, own == null ? null : own.within(declared));
+            visitWritten(part, member);
         }
         shape.indirect.forEach(member -> enqueue(read(member, value), null, null));
         enqueueKeys(value, null);
         ancestors.remove(value);
+    }
+
+    private static String originOf(Member member) {
+        return member.getDeclaringClass().getName() + "."
+                + (member instanceof Method getter ? Mutators.beanName(getter) : member.getName());
     }
 
     private static boolean isNode(@Nullable Object value) {

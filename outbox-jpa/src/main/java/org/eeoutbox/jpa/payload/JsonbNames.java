@@ -2,8 +2,8 @@ package org.eeoutbox.jpa.payload;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The names that JSON-B uses in a payload. Unlike {@link Property}, it pairs a field only with the accessors of exactly its
@@ -13,19 +13,22 @@ final class JsonbNames {
 
     private JsonbNames() {}
 
-    /** Returns the names whose values reach an instance of the class. */
-    static Set<String> read(Class<?> type) {
-        Set<String> names = new HashSet<>();
+    /** Returns the properties whose values reach an instance of the class, by their names in JSON. */
+    static Map<String, ReadProperty> read(Class<?> type) {
+        Map<String, ReadProperty> names = new HashMap<>();
+        boolean ownVisibility = ReadProperty.hasOwnVisibility(type);
         for (ReadProperty property : ReadProperty.of(type)) {
             if (property.type == null || property.isTransient()) {
                 continue;
             }
             Field field = property.field;
             if (property.isParameter || type.isRecord()) {
-                names.add(property.jsonName());
+                names.put(property.jsonName(), property);
             } else if (property.setter != null
+                    || ownVisibility
                     || (field != null && (Modifier.isPublic(field.getModifiers()) || Mutators.isBehindGetter(field)))) {
-                names.add(Mutators.jsonName(property.setter, Mutators.jsonName(field, property.name)));
+                names.putIfAbsent(
+                        Mutators.jsonName(property.setter, Mutators.jsonName(field, property.name)), property);
             }
         }
         return names;

@@ -4,19 +4,18 @@ import jakarta.json.bind.JsonbException;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxPayloadException;
-import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.PayloadCheck;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonbPayloadReader implements ReadChecks {
 
     private final boolean johnzon;
+    private final JsonbShapes shapes = new JsonbShapes();
     private final ProviderReader standard;
     private final @Nullable ProviderReader yasson;
     private final Map<Type, List<ProviderReader>> readers = new ConcurrentHashMap<>();
@@ -36,14 +36,19 @@ public final class JsonbPayloadReader implements ReadChecks {
     public JsonbPayloadReader(PropertyVisibilityStrategy writing) {
         JsonbProvider provider = JsonbProvider.provider();
         johnzon = JsonProviders.isJohnzon(provider.getClass());
-        standard = new ProviderReader(provider, writing);
+        standard = new ProviderReader(provider, writing, shapes);
         yasson = JsonProviders.yassonInsteadOf(provider)
-                .map(found -> new ProviderReader(found, writing))
+                .map(found -> new ProviderReader(found, writing, shapes))
                 .orElse(null);
     }
 
+    /** Describes how a class is read, for the {@link PayloadCheck}. */
+    public ValueShape shapeOf(Type type) {
+        return shapes.of(type);
+    }
+
     /**
-     * Reads one payload.
+     * Reads one payload that has passed the {@link PayloadCheck}.
      *
      * @throws LostStateException if it has a value for a property that cannot be set
      * @throws ValueMismatchException if a value does not fit its property
@@ -65,36 +70,13 @@ public final class JsonbPayloadReader implements ReadChecks {
         }
     }
 
-    /**
-     * Finds what keeps a consumer's class from being read correctly, each with its fix.
-     *
-     * @param writtenByJsonb whether JSON-B writes the payloads from the same class, and so ignores Jackson's annotations too
-     */
     @Override
-    public List<String> readProblems(Type type, boolean writtenByJsonb) {
-        return johnzon && JohnzonRules.needsJohnzon(type)
-                ? List.of()
-                : ConsumedClassCheck.problems(type, johnzon, writtenByJsonb);
-    }
-
-    /** Finds where a class without {@link #readProblems} still would not get what Jackson reads from another producer's payload. */
-    @Override
-    public List<Mistake> readMistakes(Type type, Config config) {
-        return johnzon && JohnzonRules.needsJohnzon(type)
-                ? List.of()
-                : ConsumedClassCheck.mistakes(type, johnzon, config);
-    }
-
-    /** Finds the formats of a consumer's class that depend on the JVM's default locale. */
-    @Override
-    public List<String> readWarnings(Type type) {
-        Set<Class<?>> parts = ConsumedClassCheck.parts(type, johnzon);
-        List<String> warnings = new ArrayList<>();
-        parts.forEach(part -> warnings.addAll(LocaleFormats.ofNumbers(part)));
-        if (johnzon && readersOf(type).get(0).equals(standard)) {
-            warnings.addAll(LocaleFormats.ofDates(parts));
+    public List<String> readProblems(Type type, boolean writtenByJsonb, Config config) {
+        if (johnzon && JohnzonRules.needsJohnzon(type)) {
+            return List.of();
         }
-        return warnings;
+        boolean datesByJohnzon = johnzon && readersOf(type).get(0).equals(standard);
+        return ConsumedClassCheck.problems(type, johnzon, datesByJohnzon, writtenByJsonb, config);
     }
 
     /** Johnzon also fails on payloads that fit, such as that of a record with a renamed component. */

@@ -7,14 +7,17 @@ import jakarta.json.bind.config.PropertyVisibilityStrategy;
 import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.JsonProviders;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonbPayloadWriter {
 
     private final boolean johnzon;
+    private final JsonbShapes shapes = new JsonbShapes();
     private final Function<Object, String> standard;
     private final @Nullable YassonWriter yasson;
     private final Map<Class<?>, Optional<Class<?>>> lostRecords = new ConcurrentHashMap<>();
@@ -65,10 +69,25 @@ public final class JsonbPayloadWriter {
      */
     public String write(Object event) {
         try {
-            return toJson(event);
+            return DateTexts.inRfc3339(toJson(event), event.getClass(), shapes);
         } catch (JsonbException e) {
             throw WriteFailures.explain(event, e, inspector);
         }
+    }
+
+    /** Describes how a class is written. */
+    public ValueShape shapeOf(Type type) {
+        return shapes.of(type);
+    }
+
+    /** Finds the application's classes that JSON-B writes by its default mapping, among a class and its declared parts. */
+    public Set<Class<?>> writtenClasses(Class<?> eventClass) {
+        return WrittenClasses.of(eventClass);
+    }
+
+    /** Finds those among the classes of an event's values. */
+    public Set<Class<?>> writtenClassesOf(Object event) {
+        return inspector.walk(event).written;
     }
 
     private String toJson(Object event) {
@@ -126,7 +145,7 @@ public final class JsonbPayloadWriter {
     }
 
     /** Finds the date patterns of a class that Johnzon would write in the JVM's default locale. */
-    public List<String> localeWarnings(Class<?> eventClass) {
+    public List<String> localeProblems(Class<?> eventClass) {
         boolean byYasson = !johnzon
                 || (yasson != null
                         && JohnzonRules.lostRecordIn(eventClass).isPresent()

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.reflect.Types;
 
 /**
- * Finds the JSON-B formats that follow the JVM's default locale, so that one node may misread what another has written. These
- * are only warnings, and the outbox sets no locale itself, because that would misread the payloads that are already stored.
+ * Finds the JSON-B formats that follow the JVM's default locale, so that one node may misread what another has written. The
+ * outbox sets no locale itself, because that would misread the payloads that are already stored.
  */
 final class LocaleFormats {
 
     /** The argument that our advice adds to a format. */
-    static final String ENGLISH = "locale = \"en\"";
+    private static final String ENGLISH = "locale = \"en\"";
 
     private static final Set<Class<?>> OPTIONAL_NUMBERS =
             Set.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
@@ -44,30 +44,35 @@ final class LocaleFormats {
 
     /** A message for each number format without a locale, in the class's own and inherited properties. */
     static List<String> ofNumbers(Class<?> type) {
-        List<String> warnings = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Mapped property : properties(type)) {
-            if (isNumber(valueClass(property.type()))
+            if (takesNumberFormat(property)
                     && property.formats(JsonbNumberFormat.class).stream()
                             .anyMatch(format -> format.locale().equals(JsonbNumberFormat.DEFAULT_LOCALE))) {
-                warnings.add(message(
+                problems.add(message(
                         "@JsonbNumberFormat", property, "may fail or read another number, such as 19 for \"19,99\""));
             }
         }
-        return warnings;
+        return problems;
+    }
+
+    /** Whether JSON-B would apply a number format to the property's values. */
+    static boolean takesNumberFormat(Mapped property) {
+        return isNumber(valueClass(property.type()));
     }
 
     /** A message for each date pattern that needs a locale. Only for Johnzon, since Yasson ignores the default locale for dates. */
     static List<String> ofDates(Collection<Class<?>> classes) {
-        List<String> warnings = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Class<?> type : classes) {
             for (Mapped property : properties(type)) {
                 if (isDate(Types.raw(property.type()))
                         && property.formats(JsonbDateFormat.class).stream().anyMatch(LocaleFormats::needsLocale)) {
-                    warnings.add(message("@JsonbDateFormat", property, "may fail or read another date"));
+                    problems.add(message("@JsonbDateFormat", property, "may fail or read another date"));
                 }
             }
         }
-        return warnings;
+        return problems;
     }
 
     private static String message(String annotation, Mapped property, String effect) {
@@ -134,14 +139,14 @@ final class LocaleFormats {
     }
 
     /** An {@code Object}, which also stands for a type variable, may hold a number. */
-    private static boolean isNumber(Class<?> type) {
+    static boolean isNumber(Class<?> type) {
         return Number.class.isAssignableFrom(type)
                 || type == Object.class
                 || OPTIONAL_NUMBERS.contains(type)
                 || (type.isPrimitive() && type != boolean.class && type != char.class);
     }
 
-    private static boolean isDate(Class<?> type) {
+    static boolean isDate(Class<?> type) {
         return TemporalAccessor.class.isAssignableFrom(type)
                 || Date.class.isAssignableFrom(type)
                 || Calendar.class.isAssignableFrom(type);
@@ -153,7 +158,7 @@ final class LocaleFormats {
      * @param owner the class that declares it
      * @param annotations those of its field, accessors and creator parameter
      */
-    private record Mapped(Class<?> owner, String name, Type type, List<Annotation> annotations) {
+    record Mapped(Class<?> owner, String name, Type type, List<Annotation> annotations) {
 
         /** The property's own annotations of a kind, or else the nearest one around it. */
         <A extends Annotation> List<A> formats(Class<A> kind) {

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.payload;
 
-import jakarta.json.bind.annotation.JsonbProperty;
 import java.lang.annotation.Annotation;
 import java.nio.Buffer;
 import java.nio.charset.Charset;
@@ -11,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import java.util.stream.Stream;
@@ -115,8 +115,7 @@ final class MappingProblems {
                 .filter(annotation -> hides(annotation, property.name)
                         || (jacksonName(annotation).endsWith("Properties")
                                 && !names(annotation).isEmpty()
-                                && PropertyFilters.affectsWriting(annotation, property.type()))
-                        || renames(annotation, property));
+                                && !isForProxies(annotation)));
         Stream<Annotation> ofClass = EventClasses.hierarchy(type).stream()
                 .flatMap(owner -> Stream.of(owner.getAnnotations()))
                 .filter(annotation -> hides(annotation, property.name));
@@ -127,11 +126,10 @@ final class MappingProblems {
         return Stream.concat(own, Stream.concat(ofClass, replacing));
     }
 
-    private static boolean renames(Annotation annotation, Property property) {
-        return jacksonName(annotation).equals("JsonProperty")
-                && !List.of("", property.name, JsonbNames.written(property))
-                        .contains(attribute(annotation, "value").toString())
-                && !property.has(JsonbProperty.class);
+    /** Whether a list of ignored properties has only those of Hibernate's proxies. */
+    private static boolean isForProxies(Annotation filter) {
+        return jacksonName(filter).equals("JsonIgnoreProperties")
+                && Set.copyOf(names(filter)).equals(Set.of("hibernateLazyInitializer", "handler"));
     }
 
     /** Whether Jackson would omit or replace the property's value. By name, since Jackson is no dependency. */

@@ -1,43 +1,67 @@
 package org.eeoutbox.jpa.payload;
 
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
+import org.eeoutbox.internal.payload.BeanProperty;
+import org.eeoutbox.internal.payload.BeanShape;
 import org.eeoutbox.internal.payload.FormatMismatchException;
+import org.eeoutbox.internal.payload.JsonProviders;
+import org.eeoutbox.internal.payload.JsonToken;
+import org.eeoutbox.internal.payload.ShapeWalk;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.internal.payload.ValueShape.Scalar;
 
 /**
  * After JSON-B has failed, reads a payload value by value to find the property that is to blame. The walk throws
  * {@link ValueMismatchException} for the first value that does not fit, and returns if none is found.
  */
-final class MismatchSearch extends PayloadWalk {
-
+final class MismatchSearch extends ShapeWalk {
     private final Jsonb jsonb;
 
-    MismatchSearch(Jsonb jsonb) {
+    MismatchSearch(String json, Jsonb jsonb) {
+        super(json, BeanProperty::isRead);
         this.jsonb = jsonb;
     }
 
     @Override
-    void bean(JsonObject json, Class<?> owner) {
-        if (ReadProblems.hasVariableComponent(owner)) {
-            throw new FormatMismatchException("The payload cannot be read as " + owner.getName()
-                    + ": JSON-B cannot read a record component whose type is a type variable. Declare the value's own"
-                    + " type, or add outbox-jackson.");
+    protected void bean(BeanShape shape) {
+        if (ReadProblems.hasVariableComponent(shape.type())) {
+            throw new FormatMismatchException(
+                    "The payload cannot be read as " + shape.type().getName()
+                            + ": JSON-B cannot read a record component whose type is a type variable. Declare the value's own"
+                            + " type, or add outbox-jackson.");
         }
     }
 
     @Override
-    void scalar(JsonValue json, Class<?> type, Place place) {
+    protected void scalar(JsonToken token, Scalar shape, BeanProperty place) {
+        if (shape.formatted()) {
+            return;
+        }
+        String json =
+                switch (token.kind()) {
+                    case VALUE_STRING ->
+                        JsonProviders.jsonp().createValue(token.text()).toString();
+                    case START_OBJECT -> "{}";
+                    case START_ARRAY -> "[]";
+                    case VALUE_NULL -> shape.type().isPrimitive() ? "{}" : "null";
+                    default -> token.text();
+                };
+        // The content of an object is not at hand.
+        if (json.equals("{}") && JdkValues.reads(shape.type())) {
+            return;
+        }
         try {
-            jsonb.fromJson(json.toString(), type);
+            jsonb.fromJson(json, shape.type());
         } catch (RuntimeException e) {
-            misfit(type, place);
+            misfit(shape.type(), place);
         }
     }
 
     @Override
-    void misfit(Class<?> expected, Place place) {
-        throw new ValueMismatchException(place.owner(), place.property(), expected);
+    protected void misfit(Class<?> expected, BeanProperty place) {
+        // For a payload that is no object at all, the advice on classes and formats is the better one.
+        if (!place.name().isEmpty()) {
+            throw new ValueMismatchException(place.owner(), place.name(), expected);
+        }
     }
 }

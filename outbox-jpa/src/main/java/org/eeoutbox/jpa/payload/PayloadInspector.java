@@ -26,7 +26,7 @@ public final class PayloadInspector {
     private final boolean strict;
     private final Consumer<Collection<ExposedField>> exposedCheck;
     private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
-    private final DeclaredTypes declaredTypes = new DeclaredTypes();
+
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** For the default serializer if {@code jsonb} is set, otherwise for one whose mapping is unknown. */
@@ -82,7 +82,7 @@ public final class PayloadInspector {
     }
 
     GraphWalk walk(Object event) {
-        GraphWalk walk = new GraphWalk(event, this::shape, declaredTypes);
+        GraphWalk walk = new GraphWalk(event, this::shape);
         try {
             walk.run(jsonb);
         } catch (OutboxException e) {
@@ -100,7 +100,8 @@ public final class PayloadInspector {
         return shapes.computeIfAbsent(type, Shape::new);
     }
 
-    void report(Collection<String> problems, Function<String, OutboxException> refusal) {
+    /** Throws in strict mode, and otherwise logs each problem once. */
+    public void report(Collection<String> problems, Function<String, OutboxException> refusal) {
         if (strict && !problems.isEmpty()) {
             throw refusal.apply(String.join(" ", problems) + " Rejected because " + STRICT_KEY + " is true.");
         }

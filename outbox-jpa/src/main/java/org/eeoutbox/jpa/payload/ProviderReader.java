@@ -19,6 +19,7 @@ import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
+import org.eeoutbox.internal.reflect.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProviderReader {
 
+    private final JsonbShapes shapes;
     private final Jsonb writer;
     private final Jsonb plain;
     private final Jsonb withRecords;
     private final Map<Type, ReadPlan> plans = new ConcurrentHashMap<>();
 
-    ProviderReader(JsonbProvider provider, PropertyVisibilityStrategy writing) {
+    ProviderReader(JsonbProvider provider, PropertyVisibilityStrategy writing, JsonbShapes shapes) {
+        this.shapes = shapes;
         boolean johnzon = JsonProviders.isJohnzon(provider.getClass());
         Mutators mutators = new Mutators(johnzon ? new JohnzonRules.WithAnnotatedFields(writing) : writing);
         writer = create(provider, new JsonbConfig().withPropertyVisibilityStrategy(mutators));
@@ -63,7 +66,7 @@ final class ProviderReader {
             event = bind(json, type);
         } catch (RuntimeException e) {
             // The failure names the property only in a message that also quotes the value.
-            new MismatchSearch(plain).walk(json, type);
+            new MismatchSearch(json, plain).walk(Types.raw(type), shapes.of(type));
             if (Causes.of(e).anyMatch(DateTimeException.class::isInstance)) {
                 DatePatterns.incomplete(plan(type).parts.keySet()).ifPresent(problem -> {
                     throw new FormatMismatchException(problem);
@@ -72,9 +75,7 @@ final class ProviderReader {
             throw e;
         }
         ReadPlan plan = plan(type);
-        if (TruncationSearch.isNeeded(json, plan.safeDigits)) {
-            new TruncationSearch().walk(json, type);
-        }
+
         Map<String, Class<?>> doubtful = plan.doubtful;
         if (event != null && !doubtful.isEmpty()) {
             // Only the values tell a lost property from a constant, or from one that a constructor derives.

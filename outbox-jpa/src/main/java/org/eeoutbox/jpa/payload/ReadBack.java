@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.payload;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
@@ -17,10 +18,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.eeoutbox.internal.payload.FieldsHeader;
 import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.InspectedSerializer;
+import org.eeoutbox.internal.payload.JsonText;
 import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.NameMismatchException;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,13 +42,13 @@ final class ReadBack {
     private ReadBack() {}
 
     /** At most one message. */
-    static List<String> problems(Object event, InspectedSerializer serializer) {
+    static List<String> problems(Object event, InspectedSerializer serializer, Set<Class<?>> classes) {
         String name = event.getClass().getName();
         byte[] payload = serializer.serialize(event);
         Object copy;
         try {
-            copy = serializer.deserialize(payload, event.getClass());
-        } catch (LostStateException | ValueMismatchException | FormatMismatchException e) {
+            copy = serializer.deserialize(checked(payload, event.getClass(), serializer, classes), event.getClass());
+        } catch (LostStateException | ValueMismatchException | FormatMismatchException | NameMismatchException e) {
             return List.of("A typed consumer cannot read the first payload of " + name + ". " + e.getMessage());
         } catch (RuntimeException e) {
             return List.of("A typed consumer cannot read the first payload of " + name + ": reading it back threw a "
@@ -60,6 +67,22 @@ final class ReadBack {
                 : List.of("A typed consumer does not get " + comparison.changed + " as fired: reading back the first"
                         + " payload of " + name + " gave other values. Give each field a getter, and a setter or a"
                         + " creator's parameter, of its own type. Make it transient if it is not part of the event.");
+    }
+
+    private static byte[] checked(
+            byte[] payload, Class<?> type, InspectedSerializer serializer, Set<Class<?>> classes) {
+        ValueShape shape = serializer.shapeOf(type);
+        return JsonText.ifUtf8(payload)
+                .map(json -> PayloadCheck.check(
+                        json,
+                        type,
+                        shape,
+                        new PayloadOrigin(
+                                PayloadOrigin.Relation.SAME,
+                                /* encrypted= */ false,
+                                () -> FieldsHeader.of(json, type, shape, classes))))
+                .map(json -> json.getBytes(StandardCharsets.UTF_8))
+                .orElse(payload);
     }
 
     private static Throwable rootCause(Throwable failure) {

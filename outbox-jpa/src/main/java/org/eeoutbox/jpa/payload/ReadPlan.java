@@ -40,9 +40,6 @@ final class ReadPlan {
     /** The declared types, each with its property, in which a wildcard stands for the type of a whole member. */
     final List<String> wildcards = new ArrayList<>();
 
-    /** The properties that can hold an int or a long, for {@link TruncationSearch#isNeeded}. */
-    final Map<String, Integer> safeDigits = new HashMap<>();
-
     private record Visit(Type type, boolean mapped) {}
 
     private final Set<Visit> visited = new HashSet<>();
@@ -136,9 +133,9 @@ final class ReadPlan {
                     ? null
                     : type.getName() + "." + property.name;
             if (property.getter != null) {
-                visitProperty(property, property.getter.getGenericReturnType(), place);
+                visit(property.getter.getGenericReturnType(), place);
             } else if (property.field != null && property.isVisible()) {
-                visitProperty(property, property.field.getGenericType(), place);
+                visit(property.field.getGenericType(), place);
             }
         }
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
@@ -150,24 +147,5 @@ final class ReadPlan {
         if (subtypes != null) {
             Stream.of(subtypes.value()).forEach(subtype -> visit(subtype.type(), origin));
         }
-    }
-
-    private void visitProperty(Property property, Type type, @Nullable String origin) {
-        safeDigits(type)
-                .forEach(digits -> safeDigits.merge('"' + Mutators.writtenName(property) + '"', digits, Math::min));
-        visit(type, origin);
-    }
-
-    /** For each int or long that a value of this type can be or contain, without entering a bean. */
-    private static Stream<Integer> safeDigits(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            return Stream.of(generic.getActualTypeArguments()).flatMap(ReadPlan::safeDigits);
-        } else if (type instanceof WildcardType wildcard) {
-            return safeDigits(wildcard.getUpperBounds()[0]);
-        } else if (type instanceof Class<?> plain) {
-            return plain.isArray() ? safeDigits(plain.getComponentType()) : TruncationSearch.safeDigits(plain).stream();
-        }
-        // A type variable may stand for an Integer.
-        return safeDigits(Integer.class);
     }
 }

@@ -156,12 +156,7 @@ final class ReadProblems {
                     "JSON-B cannot create it, since it has no public or protected constructor without parameters. "
                             + Creators.ADD_ONE);
         }
-        if (!type.isRecord()
-                && !Mutators.hasCreator(type)
-                && Property.of(type).stream().anyMatch(ReadProblems::isOptionalField)) {
-            return Optional.of("JSON-B omits an empty Optional, which leaves its field as it was initialised. Use a"
-                    + " record, or a nullable field behind a getter that returns the Optional.");
-        }
+
         // A record's canonical constructor is called even where JSON-B would choose another.
         List<String> doubtful = CanonicalRecords.supports(type) ? List.of() : doubtful(type);
         if (!doubtful.isEmpty() && Mutators.hasCreator(type)) {
@@ -188,12 +183,6 @@ final class ReadProblems {
         List<Property> properties = new ArrayList<>(Property.of(type));
         properties.removeAll(RenamedFields.of(type, properties));
         return Mutators.doubtful(type, properties);
-    }
-
-    private static boolean isOptionalField(Property property) {
-        return !property.isTransient()
-                && property.field != null
-                && property.field.getType().getName().startsWith("java.util.Optional");
     }
 
     private static boolean hasDefaultConstructor(Class<?> type) {

@@ -4,6 +4,7 @@ import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeDeserializer;
+import jakarta.json.bind.annotation.JsonbVisibility;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -60,7 +61,21 @@ final class ReadProperty {
             }
         }
         Creators.of(owner).ifPresent(creator -> addParameters(creator, found));
+        if (hasOwnVisibility(owner)) {
+            for (ReadProperty property : found.values()) {
+                if (property.type == null && property.field != null && !property.isFinal()) {
+                    property.type = property.field.getGenericType();
+                }
+            }
+        }
         return found.values();
+    }
+
+    /** Whether the application's own strategy decides which members JSON-B uses. It is taken to show all fields. */
+    static boolean hasOwnVisibility(Class<?> type) {
+        return EventClasses.hierarchy(type).stream()
+                .anyMatch(each -> each.isAnnotationPresent(JsonbVisibility.class)
+                        || (each.getPackage() != null && each.getPackage().isAnnotationPresent(JsonbVisibility.class)));
     }
 
     private void add(Property written) {

@@ -1,7 +1,6 @@
 package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
-import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 import jakarta.json.bind.annotation.JsonbTypeSerializer;
 import jakarta.json.bind.annotation.JsonbVisibility;
 import jakarta.persistence.Entity;
@@ -15,7 +14,6 @@ import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,7 +21,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.payload.ExposedField;
 import org.eeoutbox.internal.reflect.EventClasses;
-import org.eeoutbox.jpa.payload.DeclaredTypes.Declared;
 import org.jspecify.annotations.Nullable;
 
 /** The members through which an object of one class leads to other objects. Not changed after its construction. */
@@ -36,16 +33,6 @@ final class Shape {
 
     /** What JSON-B writes by its default mapping. */
     final List<AccessibleObject> written = new ArrayList<>();
-
-    /** The types by which JSON-B reads the written members, unless a deserializer does. */
-    final IdentityHashMap<AccessibleObject, Declared> declared = new IdentityHashMap<>();
-
-    /**
-     * Finds the properties that are fired as null but arrive with an initial value. Null for an enum, a collection or a
-     * map.
-     */
-    @Nullable
-    InitialValues initialValues;
 
     /** What JSON-B does not write as it is, but an adapter or another getter may reveal. */
     final List<AccessibleObject> indirect = new ArrayList<>();
@@ -63,6 +50,9 @@ final class Shape {
 
     /** What is probably not written as its author meant. Strict mode accepts it. */
     final List<String> warnings = new ArrayList<>();
+
+    /** The formats that follow the JVM's locale. The deployment refuses those that it can see. */
+    final List<String> localeFormats = new ArrayList<>();
 
     /** The hidden fields that are published. Each also has a warning. */
     final List<ExposedField> exposed = new ArrayList<>();
@@ -91,11 +81,10 @@ final class Shape {
         }
         if (!Collection.class.isAssignableFrom(type) && !Map.class.isAssignableFrom(type)) {
             properties.forEach(property -> add(property, type.isAnnotationPresent(Entity.class)));
-            properties.forEach(property -> addDeclared(type, property));
-            initialValues = new InitialValues(type, properties);
+
             if (!customised) {
                 warnings.addAll(UnpairedAnnotations.of(type, properties, exposed));
-                warnings.addAll(LocaleFormats.ofNumbers(type));
+                localeFormats.addAll(LocaleFormats.ofNumbers(type));
             }
         }
         EventClasses.hierarchy(type).stream()
@@ -138,23 +127,6 @@ final class Shape {
                 && !isScalar(member instanceof Field field ? field.getType() : ((Method) member).getReturnType())
                 && member.trySetAccessible()) {
             members.add(member);
-        }
-    }
-
-    private void addDeclared(Class<?> owner, Property property) {
-        if (property.has(JsonbTypeDeserializer.class)) {
-            return;
-        }
-        try {
-            if (property.getter != null) {
-                declared.put(
-                        property.getter,
-                        DeclaredTypes.of(owner, property.name, property.getter.getGenericReturnType()));
-            } else if (property.field != null && property.isVisible()) {
-                declared.put(property.field, DeclaredTypes.of(owner, property.name, property.field.getGenericType()));
-            }
-        } catch (TypeNotPresentException | LinkageError e) {
-            // A type argument names an absent optional dependency, so no value has that type.
         }
     }
 

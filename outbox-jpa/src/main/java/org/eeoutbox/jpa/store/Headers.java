@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.jdbc.Sql;
 
@@ -45,7 +46,17 @@ public final class Headers {
     /** The same for one database. The characters that it lacks become JSON's escapes, so that every header is read back whole. */
     public static String toColumn(Sql sql, Map<String, String> headers) throws SQLException {
         String json = toColumn(headers);
-        Set<Integer> lacking = json == null ? Set.of() : Texts.lacking(sql, json);
+        return json == null ? null : escape(json, Texts.lacking(sql, json));
+    }
+
+    /** The same for the application's transaction, given which characters its connection would replace. */
+    public static String toColumn(Map<String, String> headers, UnaryOperator<Set<Integer>> replaced) {
+        String json = toColumn(headers);
+        Set<Integer> others = json == null ? Set.of() : Texts.beyondAscii(json);
+        return others.isEmpty() ? json : escape(json, replaced.apply(others));
+    }
+
+    private static String escape(String json, Set<Integer> lacking) {
         if (lacking.isEmpty()) {
             return json;
         }

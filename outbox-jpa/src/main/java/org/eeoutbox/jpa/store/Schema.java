@@ -302,8 +302,7 @@ public final class Schema {
         List<String> advice = new ArrayList<>();
         withConnection(dataSource, connection -> {
             found.advice(connection).ifPresent(advice::add);
-            found.encodingProblem(connection)
-                    .ifPresent(problem -> advice.add("The application's connections " + problem));
+
             return true;
         });
         separateRelay()

@@ -26,9 +26,18 @@ public final class Texts {
 
     /** The characters of a text that this database cannot store. It is not asked about ASCII. */
     static Set<Integer> lacking(Sql sql, String text) throws SQLException {
-        Set<Integer> others =
-                text.codePoints().filter(each -> each > 127).boxed().collect(toSet());
+        Set<Integer> others = beyondAscii(text);
         return others.isEmpty() ? others : sql.syntax().lacking(sql, others);
+    }
+
+    /** The code points of a text that an encoding may lack. */
+    public static Set<Integer> beyondAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) > 127) {
+                return text.codePoints().filter(each -> each > 127).boxed().collect(toSet());
+            }
+        }
+        return Set.of();
     }
 
     /** Every database refuses U+0000 and halves of surrogate pairs. */

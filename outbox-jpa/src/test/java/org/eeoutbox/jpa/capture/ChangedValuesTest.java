@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import jakarta.json.bind.annotation.JsonbNillable;
@@ -13,14 +14,19 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.FieldsHeader;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A value that a typed consumer would get changed is reported once, and never refused. */
+/** A value that JSON-B alone would change arrives as it was fired, or its delivery fails. The fire succeeds. */
 @SuppressWarnings("JavaUtilDate") // Applications still have it in their events.
 public class ChangedValuesTest {
 
@@ -74,25 +80,22 @@ public class ChangedValuesTest {
     @SuppressWarnings("rawtypes")
     public record Raw(List<String> typed, List items) {}
 
-    static Stream<Arguments> changed() {
-        Order order = new Order();
-        order.status = null;
+    static Stream<Arguments> lost() {
         return Stream.of(
-                arguments(new Dated(java.sql.Date.valueOf("2024-02-03")), "java.sql.Date in ", "Dated.at"),
-                arguments(new Dated(Timestamp.valueOf("2024-02-03 01:02:03.123456")), "Timestamp in ", "Dated.at"),
-                arguments(new One(new Sub()), "[extra]", "One.part"),
-                arguments(new Many(Map.of("a", List.of(new Base(), new Sub()))), "[extra]", "Many.parts"),
-                arguments(new Boxed(filled(new Box<>())), "[extra]", "Box.content"),
-                arguments(filled(new BaseBox()), "[extra]", "BaseBox.content"),
-                arguments(new Owner(new Cat()), "@JsonbTypeInfo", "Owner.pet"),
-                arguments(new Raw(List.of(), List.of(new One(new Base()))), "as a Map", "Raw.items"),
-                arguments(order, "@JsonbNillable", "Order.status"));
+                arguments(new One(new Sub()), "'extra'", "One: its 'part'"),
+                arguments(new Many(Map.of("a", List.of(new Base(), new Sub()))), "'extra'", "Many: its 'parts'"),
+                arguments(new Boxed(filled(new Box<>())), "'extra'", "Box: its 'content'"),
+                arguments(filled(new BaseBox()), "'extra'", "BaseBox: its 'content'"),
+                arguments(new Owner(new Cat()), "'lives'", "Owner: its 'pet'"));
     }
 
     static Stream<Object> unchanged() {
         Nillable nillable = new Nillable();
         nillable.status = null;
+        Order order = new Order();
+        order.status = null;
         return Stream.of(
+                order,
                 new Dated(new Date(1)),
                 new One(new Base()),
                 new One(new Same()),
@@ -102,19 +105,43 @@ public class ChangedValuesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("changed")
-    void isReportedOnce(Object event, String cause, String property) {
-        assertThat(warnings(event)).singleElement().asString().contains("OUTBOX-108", cause, property);
+    @MethodSource("lost")
+    void aSubclassesFieldFailsTheDelivery(Object event, String field, String property) {
+        assertThatThrownBy(() -> deliver(event)).hasMessageContainingAll(field, property, "@JsonbTypeInfo");
+    }
+
+    @Test
+    void aRawListIsReportedOnce() {
+        assertThat(warnings(new Raw(List.of(), List.of(new One(new Base())))))
+                .singleElement()
+                .asString()
+                .contains("OUTBOX-108", "as a Map", "Raw.items");
+    }
+
+    @Test
+    void aDateOfASubclassKeepsItsMilliseconds() {
+        Timestamp time = Timestamp.valueOf("2024-02-03 01:02:03.123456");
+
+        assertThat(deliver(new Dated(time))).isEqualTo(new Dated(new Date(time.getTime())));
+    }
+
+    private static Object deliver(Object event) {
+        JsonbPayloadSerializer serializer = new JsonbPayloadSerializer();
+        Class<?> type = event.getClass();
+        String json = new String(serializer.serialize(event), StandardCharsets.UTF_8);
+        Set<Class<?>> classes = new Protection(serializer, Optional.empty(), true).classesOf(event);
+        PayloadOrigin origin = new PayloadOrigin(
+                PayloadOrigin.Relation.SAME,
+                false,
+                () -> FieldsHeader.of(json, type, serializer.shapeOf(type), classes));
+        return JsonbPayloadSerializer.reader()
+                .read(PayloadCheck.check(json, type, serializer.shapeOf(type), origin), type);
     }
 
     @ParameterizedTest
     @MethodSource("unchanged")
     void arrivesEqualWithoutAWarning(Object event) {
-        String json = new String(new JsonbPayloadSerializer().serialize(event), StandardCharsets.UTF_8);
-
-        assertThat(JsonbPayloadSerializer.reader().read(json, event.getClass()))
-                .usingRecursiveComparison()
-                .isEqualTo(event);
+        assertThat(deliver(event)).usingRecursiveComparison().isEqualTo(event);
         assertThat(warnings(event)).isEmpty();
     }
 

@@ -161,13 +161,13 @@ public class ClassChecksTest {
 
     @Test
     void theDeploymentChecksPermittedSubclasses() {
-        strict.check(EventType.of(Payment.class, config));
+        strict.check(EventType.of(Payment.class, config), true);
 
         assertThat(warnings)
                 .satisfiesExactlyInAnyOrder(
                         warning -> assertThat(warning).contains("OUTBOX-108", "Paid.means", "@JsonbTypeInfo"),
                         warning -> assertThat(warning).contains("OUTBOX-108", "Refunded.means", "@JsonbTypeInfo"));
-        assertThatThrownBy(() -> strict.check(EventType.of(Door.class, config)))
+        assertThatThrownBy(() -> strict.check(EventType.of(Door.class, config), true))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContainingAll("[id]", "Opened");
     }
@@ -214,7 +214,15 @@ public class ClassChecksTest {
         Counted event = new Counted("a");
         CREATED.set(0);
 
-        fire(new WithEntity(event, new Customer()));
+        Config accepting = new SmallRyeConfigBuilder()
+                .withDefaultValue("outbox.payload.accepted-classes", Customer.class.getName())
+                .build();
+        Payloads.of(
+                        new JsonbPayloadSerializer(),
+                        Optional.empty(),
+                        accepting,
+                        getClass().getClassLoader())
+                .message(EventType.of(Open.class, config), new WithEntity(event, new Customer()));
         assertThat(CREATED).hasValue(0);
 
         fire(event);

@@ -121,7 +121,7 @@ class FormatChoiceTest {
 
     private static void assertRefused(Class<?> eventClass, Map<String, String> settings, String... parts) {
         Config config = config(settings);
-        assertThatThrownBy(() -> payloads(config).check(EventType.of(eventClass, config)))
+        assertThatThrownBy(() -> payloads(config).check(EventType.of(eventClass, config), true))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContainingAll(parts);
     }

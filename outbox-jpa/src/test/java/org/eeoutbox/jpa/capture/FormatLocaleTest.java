@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.json.bind.adapter.JsonbAdapter;
 import jakarta.json.bind.annotation.JsonbCreator;
@@ -25,7 +24,6 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.capture.formatted.OnPackage;
-import org.eeoutbox.jpa.payload.FiredClassCheck;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,9 +140,6 @@ public class FormatLocaleTest {
     /** Unlike Johnzon, Yasson does not use the default locale for dates. */
     public record NamedMonth(@JsonbDateFormat("d MMMM yyyy") LocalDate day) {}
 
-    public record ForJackson(
-            @JsonFormat(shape = JsonFormat.Shape.STRING) BigDecimal total) {}
-
     @BeforeEach
     void listen() {
         log.setFilter(line -> !warnings.add(new SimpleFormatter().formatMessage(line)));
@@ -171,14 +166,11 @@ public class FormatLocaleTest {
 
     @ParameterizedTest
     @MethodSource("dependent")
-    void aFormatThatFollowsTheJvmIsReportedOnceAndStillWritten(Object event) {
+    void aFormatThatFollowsTheJvmIsRefused(Object event) {
         assertThat(dependsOnLocale(event)).isTrue();
 
-        strict.check(event.getClass());
-        assertThat(warnings).singleElement().asString().contains("OUTBOX-108", ".total", "locale = \"en\"");
-
-        fire(event);
-        assertThat(warnings).hasSize(1);
+        assertThatThrownBy(() -> deploy(event.getClass())).hasMessageContainingAll(".total", "locale = \"en\"");
+        assertThat(warnings).isEmpty();
     }
 
     static Stream<Object> independent() {
@@ -195,7 +187,7 @@ public class FormatLocaleTest {
     void otherFormatsCauseNoWarning(Object event) {
         assertThat(dependsOnLocale(event)).isFalse();
 
-        strict.check(event.getClass());
+        deploy(event.getClass());
         fire(event);
 
         assertThat(warnings).isEmpty();
@@ -217,12 +209,9 @@ public class FormatLocaleTest {
                 .isEqualTo(event);
     }
 
-    @Test
-    void theAdviceForJacksonsFormatIncludesALocale() {
-        FiredClassCheck check = new FiredClassCheck(new SmallRyeConfigBuilder().build());
-
-        assertThatThrownBy(() -> check.check(ForJackson.class))
-                .hasMessageContainingAll("@JsonbNumberFormat", "locale = \"en\"");
+    private void deploy(Class<?> eventClass) {
+        strict.check(eventClass);
+        strict.writtenParts(new SmallRyeConfigBuilder().build()).checkClass(eventClass);
     }
 
     private void fire(Object event) {

@@ -74,8 +74,8 @@ class JohnzonTest {
         withYasson.fire("FixedDates");
         assertThat(warnings).isEmpty();
 
-        withYasson.fire("NamedMonth");
-        assertThat(warnings).singleElement().asString().contains("NamedMonth.day", "@JsonbDateFormat", "locale = ");
+        assertThatThrownBy(() -> withYasson.fire("NamedMonth"))
+                .hasMessageContainingAll("NamedMonth.day", "@JsonbDateFormat", "locale = ");
     }
 
     @ParameterizedTest

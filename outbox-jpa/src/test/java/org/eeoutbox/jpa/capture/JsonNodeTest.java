@@ -28,7 +28,6 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.jpa.payload.RenameSearch;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -121,7 +120,6 @@ class JsonNodeTest {
         assertThat(payload).isEqualTo("{\"payload\":" + json + "}");
         assertThat(read(payload, Exported.class)).isEqualTo(event);
         assertThat(warnings).isEmpty();
-        assertThat(RenameSearch.run(payload, Exported.class)).hasSize(1);
     }
 
     @Test

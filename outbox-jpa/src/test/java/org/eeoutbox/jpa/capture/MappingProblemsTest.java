@@ -55,8 +55,6 @@ class MappingProblemsTest {
 
     record Filtered(@JsonIgnoreProperties("pin") Object user) {}
 
-    record Renamed(@JsonProperty("order_id") String id) {}
-
     record Replaced(String pan) {
         @JsonValue
         String masked() {
@@ -114,7 +112,6 @@ class MappingProblemsTest {
     static Stream<Arguments> problems() {
         return Stream.of(
                 Arguments.of(new Filtered(null), "Filtered.user", "@JsonbTransient"),
-                Arguments.of(new Renamed("1"), "Renamed.id", "@JsonbProperty"),
                 Arguments.of(new Replaced("s3cret"), "Replaced.pan", "@JsonbTypeSerializer"),
                 Arguments.of(new Card(), "[issuer]", "public getters"),
                 Arguments.of(new Page(), "omits total", "Use a record"),

@@ -59,17 +59,11 @@ class MySqlEncodingIT {
         "characterSetResults=ISO-8859-1, latin1",
         "connectionCollation=utf8mb3_general_ci, utf8mb3"
     })
-    void theStartNamesANarrowCharacterSet(String parameter, String charset) {
-        assertThat(schema(with(parameter)).advice().orElse(""))
-                .contains("application's connections", charset, "utf8mb4", "characterEncoding");
-    }
-
-    @Test
-    void theStartAlsoChecksTheRelaysOwnDataSource() {
+    void theStartNamesANarrowCharacterSetOfTheRelaysOwnDataSource(String parameter, String charset) {
         Schema schema = schema(server.dataSource());
-        schema.requireShards(CHANNELS, 1, with(LATIN_1));
+        schema.requireShards(CHANNELS, 1, with(parameter));
 
-        assertThat(schema.advice().orElse("")).contains("relay's connections", "latin1");
+        assertThat(schema.advice().orElse("")).contains("relay's connections", charset, "utf8mb4", "characterEncoding");
     }
 
     @Test

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What stays sensitive when an application turns off the encryption of siblings. */
 class SealedSiblingsTest {
 
-    private final MarkedContent withoutSiblings = new MarkedContent(Sensitive.class, Set.of(), false);
+    private final MarkedContent withoutSiblings =
+            MarkedContent.sensitive(new JsonbPayloadSerializer(), Set.of(), false);
 
     sealed interface Account {}
 

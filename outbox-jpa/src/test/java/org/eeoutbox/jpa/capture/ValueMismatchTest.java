@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.json.bind.annotation.JsonbNumberFormat;
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbSubtype;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
@@ -14,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
 import org.eeoutbox.internal.payload.ValueMismatchException;
+import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,8 +129,25 @@ public class ValueMismatchTest {
         assertThat(read(json, Transfer.class).cents()).isEqualTo(cents);
     }
 
+    public record Formatted(
+            @JsonbNumberFormat(value = "#,##0.00", locale = "de")
+            BigDecimal total,
+
+            @JsonbNumberFormat(value = "#0.00", locale = "en")
+            int count) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'total':19.99}", "{'total':'19,99 EUR'}", "{'count':'19,99'}", "{'count':'12.50'}"})
+    void aFormattedNumberIsReadWhole(String json) {
+        assertThat(read("{'total':'1.019,99','count':'12.00'}", Formatted.class))
+                .isEqualTo(new Formatted(new BigDecimal("1019.99"), 12));
+        assertThatThrownBy(() -> read(json, Formatted.class)).isInstanceOf(ValueMismatchException.class);
+    }
+
     private static <T> T read(String json, Class<T> type) {
-        return type.cast(JsonbPayloadSerializer.reader().read(json.replace('\'', '"'), type));
+        JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
+        return type.cast(reader.read(
+                PayloadCheck.check(json.replace('\'', '"'), type, reader.shapeOf(type), PayloadOrigin.UNKNOWN), type));
     }
 
     private static void read(String json) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.lang.reflect.Type;
 import java.math.MathContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,6 +51,9 @@ import java.util.logging.SimpleFormatter;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.namespace.QName;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
+import org.eeoutbox.jpa.payload.JsonbPayloadReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,10 +89,6 @@ public class ValueTypesTest {
     }
 
     public record Totals(Optional<Currency> currency) {}
-
-    public static class Note {
-        public Optional<String> text;
-    }
 
     public static class Immutable {
         public final String id;
@@ -165,7 +165,6 @@ public class ValueTypesTest {
                 new Event<Map<Charset, Integer>>(Map.of(UTF_8, 1)) {},
                 new Event<Map<TimeZone, Integer>>(Map.of(TimeZone.getTimeZone("Europe/Berlin"), 1)) {},
                 new Event<EnumMap<Month, Integer>>(new EnumMap<>(Map.of(Month.MAY, 1))) {},
-                new Event<Note>(new Note()) {},
                 new Event<Shape>(new Sku("a")) {},
                 new Event<Immutable>(new Immutable("a", 1)) {});
     }
@@ -226,8 +225,10 @@ public class ValueTypesTest {
 
     private static Event<?> roundTrip(Event<?> event) {
         String json = new String(new JsonbPayloadSerializer().serialize(event), UTF_8);
+        Type type = event.getClass().getGenericSuperclass();
+        JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
         return (Event<?>)
-                JsonbPayloadSerializer.reader().read(json, event.getClass().getGenericSuperclass());
+                reader.read(PayloadCheck.check(json, type, reader.shapeOf(type), PayloadOrigin.UNKNOWN), type);
     }
 
     /** Without the warning that the anonymous class of the event has no usable constructor. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,21 +95,25 @@ class ConsumedClassCheckTest {
             Make it static | {"n":7} | public class E { public long n; }
             """);
 
+    /** JSON-B reads these correctly, but their annotations are not known to be harmless. */
+    private static final List<Row> SUSPECT = rows("""
+            7 | {"@type":"e","n":7} | @JsonTypeName("e") @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) public record E(long n) {}
+            7 | {"n":7} | @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class) public record E(long n) {}
+            2020-01-07T01:00:00Z | {"n":"2020-01-07T02:00:00.000+01:00"} | public record E(@JsonFormat(pattern = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX") Instant n) {}
+            [7] | {"n":[7]} | public record E(@JsonDeserialize(as = LinkedHashSet.class) Set<Long> n) {}
+            """);
+
     /** Each row has the value of the field n, a payload, and the class E. */
     private static final List<Row> READABLE = rows("""
             7 | {"n":7} | @JsonIgnoreProperties(ignoreUnknown = true) @JsonInclude(JsonInclude.Include.NON_NULL) @JsonPropertyOrder("n") public record E(@JsonProperty("n") @JsonView(E.class) long n) {}
-            7 | {"@type":"e","n":7} | @JsonTypeName("e") @JsonTypeInfo(use = JsonTypeInfo.Id.NAME) public record E(long n) {}
             7 | {"a":7} | public record E(@JsonProperty("a") @JsonbProperty("a") long n) {}
             7 | {"n":7} | public static class E { public long n; @JsonIgnore @JsonbTransient public Runnable r; @JsonIgnore private int cache; }
-            7 | {"n":7} | @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class) public record E(long n) {}
             7 | {"n":7} | public record E(long n) { @JsonIgnore public boolean isBig() { return true; } @JsonProperty("x") public P getP() { return null; } } public interface P {}
             7 | {"n":"7"} | public record E(@JsonFormat(shape = JsonFormat.Shape.STRING) @JsonSerialize(using = com.fasterxml.jackson.databind.ser.std.ToStringSerializer.class) long n) {}
             2020-01-07 | {"n":"2020-01-07"} | public record E(@JsonFormat(pattern = "yyyy-MM-dd") LocalDate n) {}
-            2020-01-07T01:00:00Z | {"n":"2020-01-07T02:00:00.000+01:00"} | public record E(@JsonFormat(pattern = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX") Instant n) {}
             2020-01-07 | {"n":"07.01.2020"} | public static class E { @JsonFormat(pattern = "dd.MM.yyyy") @JsonbDateFormat("dd.MM.yyyy") public LocalDate n; }
             PAID | {"n":"PAID"} | public record E(S n) {} public enum S { PAID; @JsonValue String code() { return name(); } }
             PAID | {"n":"paid"} | public record E(S n) {} @JsonbTypeAdapter(A.class) public enum S { @JsonProperty("paid") PAID } public static class A implements jakarta.json.bind.adapter.JsonbAdapter<S, String> { public String adaptToJson(S s) { return "paid"; } public S adaptFromJson(String s) { return S.PAID; } }
-            [7] | {"n":[7]} | public record E(@JsonDeserialize(as = LinkedHashSet.class) Set<Long> n) {}
             {k=7} | {"n":{"k":7}} | public record E(Map<String, Object> n, JsonNode tree) {}
             7 | {"n":7} | record E(long n) { E() { this(0); } }
             7 | {"n":7} | public static class E { private long n; private final String kind = "e"; protected E() {} public E(long n) { this.n = n; } public long getN() { return n; } public String getKind() { return kind; } }
@@ -127,12 +133,13 @@ class ConsumedClassCheckTest {
 
     private static final List<String> SOURCES = Stream.concat(
                     Stream.of(UNNAMED),
-                    Stream.of(MISREAD, UNREADABLE, READABLE)
+                    Stream.of(MISREAD, UNREADABLE, SUSPECT, READABLE)
                             .flatMap(List::stream)
                             .map(Row::source))
             .toList();
     private static final JsonbPayloadReader READER = JsonbPayloadSerializer.reader();
 
+    private static final Config CONFIG = new SmallRyeConfigBuilder().build();
     private static URLClassLoader classes;
 
     record Row(String expected, String json, String source) {}
@@ -198,7 +205,7 @@ class ConsumedClassCheckTest {
                         .withStrictTypeChecking()
                         .isEqualTo(READER.read(row.json(), type)))
                 .isNotNull();
-        assertThat(READER.readProblems(type, false))
+        assertThat(READER.readProblems(type, false, CONFIG))
                 .singleElement()
                 .asString()
                 .contains(row.expected(), "org.eeoutbox:outbox-jackson");
@@ -210,7 +217,7 @@ class ConsumedClassCheckTest {
         Class<?> type = load(row.source());
 
         assertThatThrownBy(() -> READER.read(row.json(), type)).isInstanceOf(RuntimeException.class);
-        assertThat(READER.readProblems(type, true))
+        assertThat(READER.readProblems(type, true, CONFIG))
                 .singleElement()
                 .asString()
                 .contains(row.expected())
@@ -223,7 +230,27 @@ class ConsumedClassCheckTest {
         Class<?> type = load(row.source());
 
         assertThat(READER.read(row.json(), type)).extracting("n").hasToString(row.expected());
-        assertThat(READER.readProblems(type, false)).isEmpty();
+        assertThat(READER.readProblems(type, false, CONFIG)).isEmpty();
+    }
+
+    static List<Row> suspect() {
+        return SUSPECT;
+    }
+
+    @ParameterizedTest
+    @MethodSource("suspect")
+    void refusesAnUnknownAnnotationUntilItsClassIsAccepted(Row row) throws Exception {
+        Class<?> type = load(row.source());
+        Config accepting = new SmallRyeConfigBuilder()
+                .withDefaultValue("outbox.payload.accepted-classes", type.getName())
+                .build();
+
+        assertThat(READER.readProblems(type, false, CONFIG))
+                .singleElement()
+                .asString()
+                .contains("outbox.payload.accepted-classes");
+        assertThat(READER.readProblems(type, false, accepting)).isEmpty();
+        assertThat(READER.read(row.json(), type)).extracting("n").hasToString(row.expected());
     }
 
     @Test
@@ -232,14 +259,14 @@ class ConsumedClassCheckTest {
         assertThatThrownBy(() -> READER.read("{\"n\":7}", unnamed)).hasMessageContaining("-parameters");
         assertThat(List.of(
                         ReadProblems.of(unnamed, unnamed.getName()).orElseThrow(),
-                        READER.readProblems(unnamed, true).get(0)))
+                        READER.readProblems(unnamed, true, CONFIG).get(0)))
                 .allSatisfy(advice -> assertThat(advice)
                         .contains("-parameters", "@JsonbProperty")
                         .doesNotContain("@JsonbCreator"));
 
         try (URLClassLoader recompiled = compile(folder, List.of(UNNAMED), "-parameters")) {
             Class<?> named = recompiled.loadClass(unnamed.getName());
-            assertThat(READER.readProblems(named, true)).isEmpty();
+            assertThat(READER.readProblems(named, true, CONFIG)).isEmpty();
             assertThat(READER.read("{\"n\":7}", named)).extracting("n").isEqualTo(7L);
         }
     }

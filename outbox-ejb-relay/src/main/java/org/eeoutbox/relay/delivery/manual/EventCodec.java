@@ -44,7 +44,7 @@ public record EventCodec(
             Envelope envelope = envelope(message, Instant.EPOCH);
             selector.select(envelope.metadata())
                     .ifPresent(choice -> scopeOf(message)
-                            .run(() -> Optional.ofNullable(registry.decode(envelope, (Class<?>) choice.javaType()))
+                            .run(() -> Optional.ofNullable(registry.decode(envelope, choice.inAnyVersion()))
                                     .map(type::cast)
                                     .ifPresent(events::add)));
         }
@@ -72,7 +72,7 @@ public record EventCodec(
                         .findFirst()
                         .orElseThrow());
         OutboxMessage.Builder message = foreign(channel, requireNonNullElse(choice.type(), eventClass.getName()))
-                .version(Math.max(1, choice.version()));
+                .version(Math.max(1, choice.newestVersion()));
         Optional.ofNullable(choice.subtype()).ifPresent(subtype -> message.header(Outboxed.SUBTYPE_HEADER, subtype));
         PayloadSerializer serializer = serializer(channel, eventClass);
         Optional.ofNullable(serializer.serialize(event)).ifPresent(message::payload);

@@ -7,10 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.CallerSql;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The character sets that a text passes between the driver and the tables, which are utf8mb4. A narrower one comes from the
@@ -22,6 +25,8 @@ final class ConnectionCharsets {
     /** The set for results is null if the server does not convert them. */
     private static final String QUERY =
             "SELECT CONCAT_WS(' ', @@character_set_client, @@character_set_connection, @@character_set_results)";
+
+    private static final String ECHO = "SELECT CONVERT(? USING utf8mb4)";
 
     private static final Set<String> LOSSLESS = Set.of("utf8mb4", "utf16", "utf16le", "utf32", "gb18030", "binary");
 
@@ -49,8 +54,8 @@ final class ConnectionCharsets {
         }
         return Optional.of(
                 "use the character set " + String.join(" and ", narrow) + ", but the outbox's tables use"
-                        + " utf8mb4. A character that the connection lacks fails the transaction or becomes '?', which"
-                        + " changes headers and can merge aggregates. Remove characterEncoding, characterSetResults and"
+                        + " utf8mb4. A character that the connection lacks would become '?', which can merge"
+                        + " aggregates. Remove characterEncoding, characterSetResults and"
                         + " connectionCollation from the JDBC URL, and any SET NAMES from the pool or the server's init_connect.");
     }
 
@@ -59,13 +64,42 @@ final class ConnectionCharsets {
         if (narrow.isEmpty()) {
             return Set.of();
         }
-        // No narrow set has the supplementary characters, and with utf8mb3 the server would reject them.
+        return missingIn(sql.strings(ECHO, probe(characters)).get(0), characters);
+    }
+
+    /** No narrow set has the supplementary characters, and with utf8mb3 the server would reject them. */
+    private static String probe(Set<Integer> characters) {
         StringBuilder probe = new StringBuilder();
         characters.stream().filter(Character::isBmpCodePoint).forEach(probe::appendCodePoint);
-        String returned =
-                sql.strings("SELECT CONVERT(? USING utf8mb4)", probe.toString()).get(0);
+        return probe.toString();
+    }
+
+    private static Set<Integer> missingIn(String returned, Set<Integer> characters) {
         Set<Integer> lacking = new HashSet<>(characters);
         lacking.removeAll(returned.codePoints().boxed().collect(toSet()));
         return lacking;
+    }
+
+    /** Like {@link #lacking}, within the application's transaction. It asks for the character sets once. */
+    static final class OfTransaction implements UnaryOperator<Set<Integer>> {
+        private final Supplier<? extends CallerSql> sql;
+        private @Nullable ConnectionCharsets charsets;
+
+        OfTransaction(Supplier<? extends CallerSql> sql) {
+            this.sql = sql;
+        }
+
+        @Override
+        public Set<Integer> apply(Set<Integer> characters) {
+            if (charsets == null) {
+                charsets = of(sql.get());
+            }
+            return charsets.narrow.isEmpty()
+                    ? Set.of()
+                    : missingIn(
+                            String.valueOf(
+                                    sql.get().query(ECHO, probe(characters)).get(0)[0]),
+                            characters);
+        }
     }
 }

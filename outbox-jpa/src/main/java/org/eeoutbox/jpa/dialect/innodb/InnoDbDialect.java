@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,11 @@ public abstract class InnoDbDialect implements Dialect {
     @Override
     public Optional<String> encodingProblem(Connection connection) throws SQLException {
         return ConnectionCharsets.of(Sql.verbatim(connection)).problem();
+    }
+
+    @Override
+    public UnaryOperator<Set<Integer>> replacedCharacters(Supplier<? extends CallerSql> sql) {
+        return new ConnectionCharsets.OfTransaction(sql);
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.eeoutbox.jpa.inbox.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,9 +77,13 @@ public final class EventAttributes {
                 : Optional.empty();
     }
 
+    @SuppressWarnings("JavaUtilDate") // AMQP's clients have it for a timestamp.
     public static @Nullable String text(@Nullable Object value) {
         if (value instanceof Optional<?> optional) {
             return text(optional.orElse(null));
+        }
+        if (value instanceof Date time) {
+            return Instant.ofEpochMilli(time.getTime()).toString();
         }
         return value instanceof byte[] bytes ? new String(bytes, UTF_8) : Objects.toString(value, null);
     }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
+import org.eeoutbox.internal.payload.Utf8Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +118,7 @@ public final class StructuredEvent {
             if (bytes == null || type == byte[].class) {
                 return bytes;
             }
-            String text = new String(bytes, UTF_8);
+            String text = Utf8Text.require(bytes);
             // String and Vert.x's JsonObject both have a constructor that takes a String.
             return declared.cast(
                     JsonValue.class.isAssignableFrom(type)

@@ -219,11 +219,14 @@ final class ApplicationContract {
 
     /** Takes a payload through the upcasters and the deserializer, as a delivery does, and throws what those throw. */
     Reading read(Reader reader, Event recorded, JsonValue payload) {
+        // The comparison of fields describes a rename better than the delivery's check does.
+        Choice asView = new Choice(
+                null, null, reader.choice().version(), reader.choice().javaType());
         return new Reading(
                 upcast(reader, recorded, payload),
                 reader.event().samples().isEmpty()
                         ? Optional.empty()
-                        : Optional.ofNullable(registry.decode(envelope(reader, recorded, payload), reader.choice()))
+                        : Optional.ofNullable(registry.decode(envelope(reader, recorded, payload), asView))
                                 .flatMap(read -> write(reader.channel(), read)));
     }
 

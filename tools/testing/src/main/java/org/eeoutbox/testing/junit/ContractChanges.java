@@ -304,9 +304,10 @@ final class ContractChanges {
             return Optional.of("has changed its format. " + changedFormat(event, reader.event()));
         }
         String fix = fix(reader, event);
-        if (reader.event().version() != 0 && reader.event().version() < event.version()) {
-            return Optional.of("reads only up to version " + reader.event().version() + ", and would fail on "
-                    + versionOf(event) + ". Raise the version of its class.");
+        int newest = reader.choice().newestVersion();
+        if (newest != 0 && newest < event.version()) {
+            return Optional.of("reads only up to version " + newest + ", and would fail on " + versionOf(event)
+                    + ". Raise the version of its class.");
         }
         Optional<Integer> missing = application.missingUpcaster(event, reader);
         if (missing.isPresent() && event.format().equals(Contract.JSON)) {

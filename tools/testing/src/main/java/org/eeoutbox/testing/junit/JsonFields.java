@@ -70,7 +70,7 @@ final class JsonFields {
             field.values.add(comparable(json));
         } else {
             field.kinds.add(json instanceof JsonString ? STRING : BOOLEAN);
-            field.values.add(json);
+            field.values.add(comparable(json));
         }
     }
 
@@ -82,7 +82,11 @@ final class JsonFields {
         return path.equals(ROOT) ? name : path + "." + name;
     }
 
+    /** A recorded sample may have a {@code Date} with the {@code [UTC]} that JSON-B appends. */
     private static Object comparable(JsonValue value) {
+        if (value instanceof JsonString text && text.getString().endsWith("Z[UTC]")) {
+            return PROVIDER.createValue(text.getString().replace("[UTC]", ""));
+        }
         return value instanceof JsonNumber number ? number.bigDecimalValue().stripTrailingZeros() : value;
     }
 

@@ -6,8 +6,9 @@ import jakarta.enterprise.inject.Produces;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
-import java.util.List;
+import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.internal.consumer.ConsumerSupport;
+import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
 
 /** Lets typed consumers run without a database: it reads messages as the inbox does, and does nothing else. */
@@ -25,8 +26,9 @@ public class WithoutInbox {
                         JsonbPayloadSerializer.reader()
                                 .read(new String((byte[]) arguments[0], UTF_8), (Type) arguments[1]);
                     case "readProblems" ->
-                        JsonbPayloadSerializer.reader().readProblems((Type) arguments[0], (boolean) arguments[1]);
-                    case "compare", "readWarnings" -> List.of();
+                        JsonbPayloadSerializer.reader()
+                                .readProblems((Type) arguments[0], (boolean) arguments[1], (Config) arguments[2]);
+                    case "shapeOf" -> ValueShape.ANY;
                     case "hashCode" -> System.identityHashCode(self);
                     default -> method.getReturnType() == boolean.class ? false : null;
                 });

@@ -34,7 +34,9 @@ public final class ConsumingChannel implements AutoCloseable {
         return new PayloadDecoder(List.of(), List.of(), formats, (payload, target) -> {
                     throw new AssertionError("The record was read as JSON");
                 })
-                .decode(deserializer == null ? event : deserializer.apply(event, TenantScope.NONE), type, 0);
+                .decode(
+                        deserializer == null ? event : deserializer.apply(event, TenantScope.NONE),
+                        new EventSelector.Choice(null, null, 0, type));
     }
 
     @Override

@@ -84,8 +84,9 @@ class ClassMistakesTest {
         try (Container container = new Container()) {
             assertThatThrownBy(() -> deploy(container, "", List.of(JacksonPayloads.class)))
                     .hasMessageContaining("2 problems:")
-                    .hasMessageContainingAll("channel 'payments'", "@JsonbProperty(\"isPaid\")", advice(PAYMENT))
-                    .hasMessageContainingAll("@JsonNaming for orderId", "outbox-jackson", advice(PLACED));
+                    .hasMessageContainingAll(
+                            "channel 'payments'", "@JsonProperty on isPaid", "on its accessors", advice(PAYMENT))
+                    .hasMessageContainingAll("@JsonNaming on the class", "outbox-jackson", advice(PLACED));
         }
     }
 

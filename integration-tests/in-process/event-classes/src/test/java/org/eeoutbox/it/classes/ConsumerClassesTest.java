@@ -176,9 +176,9 @@ class ConsumerClassesTest {
     }
 
     @Test
-    void aNumberFormatWithoutALocaleIsOnlyAWarning() throws Exception {
-        deploy(WITH_JSONB, Map.of(), Formatted.class);
-        assertThat(WARNINGS).singleElement().asString().contains("'payments'", "Price.amount", "locale = ");
+    void aNumberFormatWithoutALocaleIsRefused() {
+        assertThatThrownBy(() -> deploy(WITH_JSONB, Map.of(), Formatted.class))
+                .hasMessageContainingAll("'payments'", "Price.amount", "locale = ");
     }
 
     @Test

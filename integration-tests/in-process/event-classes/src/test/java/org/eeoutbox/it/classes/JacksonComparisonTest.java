@@ -2,6 +2,7 @@ package org.eeoutbox.it.classes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.OutboxPayloadException;
+import org.eeoutbox.internal.payload.PayloadCheck;
+import org.eeoutbox.internal.payload.PayloadOrigin;
 import org.eeoutbox.it.classes.ClassTable.Row;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.jpa.capture.JsonbPayloadSerializer;
@@ -26,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The checks of classes imitate Jackson and JSON-B, so this compares their verdicts with what the two libraries do. A class that is
- * "refused" fails the strict checks of payloads, and a "mistake" fails unless it is in {@code outbox.payload.accepted-classes}.
+ * Compares the checks' verdicts on classes with what JSON-B and Jackson do. An "accepted" class is mapped alike, and a "refused" one
+ * differently. A "suspect" one is mapped alike, but is refused for an annotation that is not known to be harmless.
  */
 @Tag("smoke")
 class JacksonComparisonTest {
@@ -70,40 +74,47 @@ class JacksonComparisonTest {
 
     @ParameterizedTest
     @MethodSource("consumed")
-    void aClassIsAcceptedExactlyIfItReadsAsWithJackson(Row row) throws IOException {
+    void aClassIsAcceptedOnlyIfItReadsAsWithJackson(Row row) throws IOException {
         Object expected = JACKSON.readValue(row.json(), row.type());
 
         Throwable difference = catchThrowable(() -> assertReads(row.json(), expected));
 
-        assertThat(verdictOnReading(row.type())).as(row.source()).isEqualTo(row.verdict());
+        assertThat(verdictOnReading(row.type()))
+                .as(row.source())
+                .isEqualTo(row.verdict().replace("suspect", "refused"));
         assertThat(difference == null)
                 .as("%s: %s", row.source(), difference)
-                .isEqualTo(row.verdict().equals("accepted"));
+                .isEqualTo(!row.verdict().equals("refused"));
     }
 
-    /** The manual names these limits of the check. */
+    /** The deployment cannot know these, so the delivery fails. */
     @ParameterizedTest
     @MethodSource("undecidable")
-    void aClassWithoutAnnotationsIsAcceptedIfItReadsWhatJsonbWrites(Row row) throws IOException {
+    void aClassWithoutTellingAnnotationsIsAcceptedIfItReadsWhatJsonbWrites(Row row) throws IOException {
         Object event = JACKSON.readValue(row.json(), row.type());
 
         assertThat(verdictOnReading(row.type())).isEqualTo("accepted");
         assertReads(new String(WRITER.serialize(event), UTF_8), event);
-        assertThat(catchThrowable(() -> assertReads(row.json(), event))).isNotNull();
+        assertThatThrownBy(() -> READER.read(
+                        PayloadCheck.check(row.json(), row.type(), READER.shapeOf(row.type()), PayloadOrigin.UNKNOWN),
+                        row.type()))
+                .isInstanceOf(OutboxPayloadException.class);
     }
 
     @ParameterizedTest
     @MethodSource("fired")
-    void aClassIsAcceptedExactlyIfItIsWrittenAsWithJackson(Row row) throws IOException {
+    void aClassIsAcceptedOnlyIfItIsWrittenAsWithJackson(Row row) throws IOException {
         Object event = JACKSON.readValue(row.json(), row.type());
         Object expected = JACKSON.readTree(JACKSON.writeValueAsBytes(event));
 
         Object written = JACKSON.readTree(WRITER.serialize(event));
 
-        assertThat(verdictOnWriting(row.type())).as(row.source()).isEqualTo(row.verdict());
+        assertThat(verdictOnWriting(row.type()))
+                .as(row.source())
+                .isEqualTo(row.verdict().replace("suspect", "refused"));
         assertThat(written.equals(expected))
                 .as("%s: %s, and with Jackson %s", row.source(), written, expected)
-                .isEqualTo(row.verdict().equals("accepted"));
+                .isEqualTo(!row.verdict().equals("refused"));
     }
 
     private static void assertReads(String json, Object expected) {
@@ -113,18 +124,17 @@ class JacksonComparisonTest {
     }
 
     private static String verdictOnReading(Class<?> type) {
-        if (!READER.readProblems(type, /* writtenByJsonb= */ false).isEmpty()) {
-            return "refused";
-        }
-        return READER.readMistakes(type, CONFIG).isEmpty() ? "accepted" : "mistake";
+        return READER.readProblems(type, /* writtenByJsonb= */ false, CONFIG).isEmpty() ? "accepted" : "refused";
     }
 
     private static String verdictOnWriting(Class<?> type) {
         ClassChecks strict = new ClassChecks(WRITER, new PayloadInspector(/* jsonb= */ true, /* strict= */ true));
-        if (refuses(() -> strict.deployed(type))) {
-            return "refused";
-        }
-        return refuses(() -> new FiredClassCheck(CONFIG).check(type)) ? "mistake" : "accepted";
+        return refuses(() -> strict.deployed(type))
+                        || !new FiredClassCheck(CONFIG)
+                                .withJsonb(WRITER.writtenClasses(type))
+                                .isEmpty()
+                ? "refused"
+                : "accepted";
     }
 
     private static boolean refuses(Runnable check) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class OneReportTest {
 
     private static final String OMITTED = "JSON-B omits the fields [id]";
-    private static final String RENAMED = "@JsonNaming for orderId";
+    private static final String RENAMED = "@JsonNaming on the class";
     private static final String UNREADABLE = "Statistics.on of channel 'sales' may not get its events";
     private static final List<Class<?>> WITH_JSONB = List.of(JacksonPayloads.class);
 
