@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.tests.guides.Output.assertThrown;
 import static org.eeoutbox.tests.guides.Tutorial.INVOICES;
 import static org.eeoutbox.tests.guides.Tutorial.ORDER;
@@ -9,6 +10,7 @@ import static org.eeoutbox.tests.guides.Tutorial.TOTAL;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.eeoutbox.OutboxMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,14 +113,19 @@ class ContractsGuideTest {
     }
 
     @Test
-    void aConsumerLogsARenamedField() throws Exception {
+    void aConsumerKeepsAnEventWithARenamedField() throws Exception {
         try (Application shop = withRenamedTotal().deploy()) {
-            shop.outbox().receive("orders", "order.placed", "{\"orderId\":\"" + ORDER + "\",\"total\":19.99}");
+            OutboxMessage stored = OutboxMessage.about("order", ORDER.toString())
+                    .channel("orders")
+                    .type("order.placed")
+                    .header("outbox_fields", "{}")
+                    .json("{\"orderId\":\"" + ORDER + "\",\"total\":19.99}")
+                    .build();
 
-            shop.assertRows(INVOICES, "null");
-            shop.assertPrinted("""
-                    WARNING OUTBOX-353 Event 01a2bfbf-5a58-798e-b262-5d6c4837c35b of type 'order.placed' lacks 'amount' of shop.OrderPlaced, and has 'total', which that class does not know. …
-                    """);
+            assertThatThrownBy(() -> shop.outbox().receive(stored))
+                    .rootCause()
+                    .hasMessageContaining("lacks 'amount' and has 'total'");
+            shop.assertRows(INVOICES);
         }
     }
 }
