@@ -81,6 +81,13 @@
     <sqlFile path="${outbox.ddl}/v10.sql" encoding="UTF-8" stripComments="true"/>
   </changeSet>
 
+  <changeSet id="outbox-11" author="eeoutbox">
+    <preConditions onFail="MARK_RAN">
+      <sqlCheck expectedResult="0">SELECT COUNT(*) FROM outbox_schema WHERE version = 11</sqlCheck>
+    </preConditions>
+    <sqlFile path="${outbox.ddl}/v11.sql" encoding="UTF-8" stripComments="true"/>
+  </changeSet>
+
   <!-- Keep these last, so that the roles get their privileges on new tables. Remove them if you use no roles. -->
   <changeSet id="outbox-roles-postgresql" author="eeoutbox" dbms="postgresql" runAlways="true" runOnChange="true">
     <sqlFile path="${outbox.ddl}/roles.sql" encoding="UTF-8" stripComments="false" splitStatements="false"/>

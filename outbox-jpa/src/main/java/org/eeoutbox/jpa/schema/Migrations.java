@@ -40,6 +40,7 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             List.of());
 
     private static final int VERSION = VERSIONS.size();

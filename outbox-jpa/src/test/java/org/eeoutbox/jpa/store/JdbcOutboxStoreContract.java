@@ -808,7 +808,7 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
             assertThatThrownBy(() -> schema().dialect())
                     .isInstanceOf(OutboxConfigurationException.class)
                     .hasMessageContaining(
-                            "have schema version 1, and this release needs 10: run 'outboxctl schema migrate'")
+                            "have schema version 1, and this release needs 11: run 'outboxctl schema migrate'")
                     .hasMessageContaining("v2.sql");
         } finally {
             new Schema(dataSource(), Schema.Mode.CREATE, names()).dialect();

@@ -46,7 +46,7 @@ class CommandsTest {
         assertStatus(0, false);
         sql.execute(run("schema print --to-version 1").out());
         assertStatus(1, false);
-        assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[2,3,4,5,6,7,8,9,10]");
+        assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[2,3,4,5,6,7,8,9,10,11]");
         assertThat(run("schema migrate --output json").json().get("applied")).hasToString("[]");
         assertStatus(10, true);
         sql.execute("INSERT INTO outbox_schema (version) VALUES (99)");

@@ -51,7 +51,7 @@ record SchemaScenario(DatabaseServer server) {
         execute(ok("My shop", "schema", "print", "--from-version=1", "--to-version=2")
                 .out());
         ok("My shop", "find");
-        assertThat(run(admin(), "My shop", "schema", "status").out()).contains("some features need 10");
+        assertThat(run(admin(), "My shop", "schema", "status").out()).contains("some features need 11");
         assertThat(run(admin(), "My shop", "restart-sequences", "--reason=restore", "--yes")
                         .err())
                 .contains("outboxctl schema migrate");

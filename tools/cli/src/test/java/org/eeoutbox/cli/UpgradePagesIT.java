@@ -102,7 +102,7 @@ class UpgradePagesIT {
         install(release, version);
         UUID pending = storeAnEvent();
         List<String> commands = commands(SCHEMA, 4);
-        assertThat(outboxctl(DBA, commands.get(0)).exitCode()).isEqualTo(version < 10 ? 1 : 0);
+        assertThat(outboxctl(DBA, commands.get(0)).exitCode()).isEqualTo(1);
 
         run(DBA, commands.get(1));
         database.sql(DBA, run(DBA, commands.get(3)));

@@ -70,7 +70,7 @@ class ReloadTest extends EmbeddedConsole {
         try {
             assertReloadDoesNothingAfter("SELECT 1");
         } finally {
-            TABLES.sql("INSERT INTO outbox_schema (version) VALUES (7), (8), (9), (10)");
+            TABLES.sql("INSERT INTO outbox_schema (version) VALUES (7), (8), (9), (10), (11)");
         }
     }
 

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
  */
 final class ReleasedTables {
 
-    static final int NEWEST_VERSION = 10;
+    static final int NEWEST_VERSION = 11;
 
     private static final Path JPA = Path.of("../../../outbox-jpa/src");
 

@@ -146,7 +146,7 @@ class DeploymentErrorsIT {
             tables     | The database lacks the outbox tables, such as outbox_event: run 'outboxctl schema migrate' as the owner of the schema, or set outbox.schema=create
             index      | The database lacks outbox_event_claim. Create them as defined in META-INF/outbox/ddl
             source     | outbox.relay.datasource points to a different outbox than the persistence unit's data source, or to none
-            older      | The outbox tables have schema version 1, and this release needs 10: run 'outboxctl schema migrate'
+            older      | The outbox tables have schema version 1, and this release needs 11: run 'outboxctl schema migrate'
             shards     | The channel 'orders' has 4 shards in the database, and outbox.shards is 8
             noslot     | 'outbox.external.slot' is ''; with 'outbox.relay=external' it must be the name of the replication slot
             relay      | 'outbox.relay' is 'on'; it must be 'polling', 'off' or 'external'.

@@ -1,0 +1,12 @@
+-- EE Outbox, MySQL 8.4 and later, schema version 11. Only adds to version 10, so running nodes keep working.
+-- Run it after v10.sql, as the owner of the schema. It can be repeated. A statement ends with a semicolon at the end of a line.
+
+-- Since when other nodes park copies for the consumer also while it is down, until an operator forgets it.
+-- Null if a release without it removes it.
+-- MySQL has no ADD COLUMN IF NOT EXISTS.
+SET @add_columns = IF((SELECT MAX(version) FROM outbox_schema) = 10, 'ALTER TABLE outbox_subscription ADD COLUMN kept_since datetime(6)', 'DO 0');
+PREPARE add_columns FROM @add_columns;
+EXECUTE add_columns;
+DEALLOCATE PREPARE add_columns;
+
+INSERT INTO outbox_schema (version) SELECT 11 FROM outbox_schema HAVING MAX(version) = 10;

@@ -1,0 +1,8 @@
+-- EE Outbox, PostgreSQL 15 and later, schema version 11. Only adds to version 10, so running nodes keep working.
+-- Run it after v10.sql, as the owner of the schema. It can be repeated. A statement ends with a semicolon at the end of a line.
+
+-- Since when other nodes park copies for the consumer also while it is down, until an operator forgets it.
+-- Null if a release without it removes it.
+ALTER TABLE outbox_subscription ADD COLUMN IF NOT EXISTS kept_since timestamp with time zone;
+
+INSERT INTO outbox_schema (version) SELECT 11 FROM outbox_schema HAVING MAX(version) = 10;
