@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.report;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.internal.consumer.Parking;
@@ -83,6 +84,16 @@ public record DescribedConsumer(Source source, String name, InboxUse inbox, Set<
      */
     public boolean covers(DescribedConsumer other) {
         return name.equals(other.name) && types.containsAll(other.types);
+    }
+
+    /**
+     * Recognizes a renamed consumer by its code.
+     *
+     * @param other that of another node
+     * @return whether both have a method with the same class and name
+     */
+    public boolean sharesMethod(DescribedConsumer other) {
+        return !Collections.disjoint(methods, other.methods);
     }
 
     /**

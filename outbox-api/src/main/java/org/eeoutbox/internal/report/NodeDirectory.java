@@ -19,10 +19,11 @@ public interface NodeDirectory {
      * What a node reads at each heartbeat, in one statement.
      *
      * @param paused the parking channels of the paused consumers
+     * @param kept the parking channels of the consumers that are {@linkplain #keep kept}
      * @param running the described nodes that run
      * @param silent the described nodes that have neither stopped cleanly nor been seen lately
      */
-    record Poll(Set<String> paused, Set<UUID> running, Set<UUID> silent) {}
+    record Poll(Set<String> paused, Set<String> kept, Set<UUID> running, Set<UUID> silent) {}
 
     /**
      * A stored description.
@@ -61,6 +62,13 @@ public interface NodeDirectory {
      * @return for each, the last node that has reported it, without its other consumers
      */
     List<NodeDescription> expected();
+
+    /**
+     * Records that consumers stay {@linkplain #expected expected} although a node without them outlives theirs.
+     *
+     * @param consumers of any running nodes
+     */
+    void keep(List<DescribedConsumer> consumers);
 
     /**
      * An event type that a consumer takes, or has taken in some release.

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import org.eeoutbox.simulation.ReleaseTrial.Rule;
 import org.eeoutbox.simulation.SmallRelease.Change;
 import org.eeoutbox.simulation.SmallRelease.Part;
-import org.eeoutbox.simulation.SmallRelease.Sources;
 import org.eeoutbox.simulation.host.Databases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,23 +35,10 @@ class ReleaseTableIT {
     /** Cases in which the user's intent cannot be known, with the words of their limit in the guarantees. */
     private record Exemption(String limit, Predicate<SmallRelease> cases, Set<Rule> rules) {}
 
-    private static final List<Exemption> EXEMPTIONS = List.of(
-            new Exemption(
-                    "Give each application on a channel its own `outbox.source`.",
-                    release -> release.sources() == Sources.WORKER_WITHOUT_SOURCE,
-                    EnumSet.of(Rule.MISSING_EFFECT_ALERTS, Rule.ADVICE_HELPS)),
-            new Exemption(
-                    "If such a worker renames a consumer",
-                    release -> release.sources() == Sources.WORKER_WITHOUT_SOURCE
-                            && release.change() == Change.RENAMED
-                            && release.part() == Part.CONSUMER,
-                    EnumSet.of(Rule.HEALTH_IS_QUIET, Rule.ONE_NAME_TAKES_EFFECT)),
-            new Exemption(
-                    "Give blue and green the same `outbox.source`.",
-                    release -> release.sources() == Sources.BLUE_AND_GREEN
-                            && release.change() == Change.RENAMED
-                            && release.part() == Part.CONSUMER,
-                    EnumSet.of(Rule.ONE_NAME_TAKES_EFFECT)));
+    private static final List<Exemption> EXEMPTIONS = List.of(new Exemption(
+            "Do not change both a consumer's name and its class or method in a rolling release.",
+            release -> release.change() == Change.RENAMED && release.part() == Part.CONSUMER,
+            EnumSet.of(Rule.ONE_NAME_TAKES_EFFECT)));
 
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final Set<Exemption> used = ConcurrentHashMap.newKeySet();

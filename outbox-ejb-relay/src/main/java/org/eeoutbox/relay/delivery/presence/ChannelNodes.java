@@ -2,9 +2,6 @@ package org.eeoutbox.relay.delivery.presence;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +17,8 @@ import org.eeoutbox.relay.consumer.ConsumerChannel;
  * The consumers of the nodes with which this node divides one channel's events, and the rule for which of them are owed a
  * copy. Immutable.
  *
- * <p>A consumer that takes an event only on another node gets a copy, unless it may be another name for a consumer that
- * gets the event already. That is possible if the other node lacks the latter. A method that both have shows which
- * consumer was renamed. Without one it could be any, so none gets a copy, and OUTBOX-386 reports them instead.
- * Each application's releases are compared in that way. Between different applications, only such a method shows a rename.
+ * <p>A consumer that takes an event only on another node gets a copy. The one exception is a consumer that shares a method with
+ * one that gets the event already, and that its node lacks: that is the same code under another name.
  */
 public final class ChannelNodes {
 
@@ -54,12 +49,9 @@ public final class ChannelNodes {
     /**
      * The consumers of some other nodes.
      *
-     * @param application the name of theirs, or {@link #SAME_APPLICATION}
+     * @param independent whether they are known to be no mere release of this node's application
      */
-    record Release(List<DescribedConsumer> consumers, String application) {}
-
-    /** Sorts before every name. */
-    static final String SAME_APPLICATION = "";
+    record Release(List<DescribedConsumer> consumers, boolean independent) {}
 
     private final List<DescribedConsumer> own;
     private final List<Release> releases;
@@ -93,10 +85,10 @@ public final class ChannelNodes {
                 .toList();
     }
 
-    /** The names of other applications' consumers. */
-    Stream<String> ofOtherApplications() {
+    /** The names of the consumers that no release of this application replaces. */
+    Stream<String> independent() {
         return releases.stream()
-                .filter(each -> !each.application().equals(SAME_APPLICATION))
+                .filter(Release::independent)
                 .flatMap(each -> each.consumers().stream())
                 .map(DescribedConsumer::name);
     }
@@ -120,25 +112,17 @@ public final class ChannelNodes {
     public Owed owed(String type, List<String> subtypes) {
         List<DescribedConsumer> served = new ArrayList<>(taking(own, type, subtypes));
         List<DescribedConsumer> toProcess = new ArrayList<>();
-        Map<String, List<DescribedConsumer>> servedIn = new HashMap<>();
-        servedIn.put(SAME_APPLICATION, new ArrayList<>(served));
         Map<String, DescribedConsumer> uninterested = new TreeMap<>();
         releases.forEach(other -> other.consumers().forEach(each -> uninterested.putIfAbsent(each.name(), each)));
-        // This application's releases come first, so that another one's consumers are never taken for renamed ones.
-        for (Release other : releases.stream()
-                .sorted(Comparator.comparing(Release::application))
-                .toList()) {
+        Set<String> satisfied = new HashSet<>(uninterested.keySet());
+        served.forEach(each -> satisfied.add(each.name()));
+        for (Release other : releases) {
             List<DescribedConsumer> interested = taking(other.consumers(), type, subtypes);
             interested.forEach(each -> uninterested.remove(each.name()));
-            List<DescribedConsumer> inSame = servedIn.computeIfAbsent(other.application(), any -> new ArrayList<>());
-            List<DescribedConsumer> added =
-                    notRenamed(without(interested, served), without(served, interested), without(inSame, interested));
-            inSame.addAll(added);
+            List<DescribedConsumer> added = onlyIn(interested, served);
             served.addAll(added);
             toProcess.addAll(added);
         }
-        Set<String> satisfied = new HashSet<>(uninterested.keySet());
-        served.forEach(each -> satisfied.add(each.name()));
         List<DescribedConsumer> toKeepSequence = without(uninterested.values(), own).stream()
                 .filter(ChannelNodes::checksSequences)
                 .toList();
@@ -150,16 +134,17 @@ public final class ChannelNodes {
         return consumer.inbox().idempotent() && !consumer.source().group().equals(DescribedConsumer.Source.LOCAL);
     }
 
-    private static List<DescribedConsumer> notRenamed(
-            List<DescribedConsumer> added, List<DescribedConsumer> removed, List<DescribedConsumer> removedInSame) {
-        if (!removedInSame.stream().allMatch(each -> sharesMethod(each, added))) {
-            return List.of();
-        }
-        return added.stream().filter(each -> !sharesMethod(each, removed)).toList();
+    /** Whether a node with these consumers of a channel parks copies for others, and delivers its own. */
+    static boolean shareCopies(List<DescribedConsumer> consumers) {
+        return !consumers.isEmpty() && consumers.get(0).source().sharesCopies();
     }
 
-    private static boolean sharesMethod(DescribedConsumer consumer, List<DescribedConsumer> others) {
-        return others.stream().anyMatch(other -> !Collections.disjoint(other.methods(), consumer.methods()));
+    /** The consumers of one node that another one has under no name. */
+    static List<DescribedConsumer> onlyIn(List<DescribedConsumer> node, List<DescribedConsumer> other) {
+        List<DescribedConsumer> lacking = without(other, node);
+        return without(node, other).stream()
+                .filter(each -> lacking.stream().noneMatch(each::sharesMethod))
+                .toList();
     }
 
     private static List<DescribedConsumer> taking(List<DescribedConsumer> node, String type, List<String> subtypes) {

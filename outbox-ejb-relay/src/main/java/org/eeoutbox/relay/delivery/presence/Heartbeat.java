@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.relay.StopTask;
@@ -50,6 +51,7 @@ public final class Heartbeat {
     private final LongSupplier clock;
     private final Renewal subscriptions =
             new Renewal("outbox_subscription", AFTER_FAILURE, /* deliveryNeedsIt= */ false);
+    private final Renewal keeping = new Renewal("outbox_subscription", AFTER_FAILURE, /* deliveryNeedsIt= */ true);
     private final Renewal description = new Renewal("outbox_node_consumer", AFTER_FAILURE, /* deliveryNeedsIt= */ true);
     private final Renewal node = new Renewal("outbox_node", Liveness.NODE_RENEWAL, /* deliveryNeedsIt= */ true);
     private final Renewal rollouts = new Renewal("outbox_rollout", AFTER_FAILURE, /* deliveryNeedsIt= */ true);
@@ -97,6 +99,7 @@ public final class Heartbeat {
         boolean listed = poll.isExpired() && poll.refresh();
         if (listed && nodes.differ()) {
             ConsumerLog.NODES_DIFFER.log();
+            keepIndependent();
             sleepUntil(known);
             missedEvents.startsNow();
         }
@@ -120,8 +123,16 @@ public final class Heartbeat {
                 description.every(denied ? WHILE_DENIED : AFTER_FAILURE, () -> denied = !nodes.describe());
             }
             renewNode();
+            keepIndependent();
         }
         return registered;
+    }
+
+    private void keepIndependent() {
+        List<DescribedConsumer> consumers = nodes.toKeep();
+        if (!consumers.isEmpty()) {
+            keeping.every(Duration.ZERO, () -> directory.get().keep(consumers));
+        }
     }
 
     /** Shows that the node runs, also if its beats are slower than that needs. May block on the database. */

@@ -183,7 +183,7 @@ public final class MissedEventsMonitor {
      */
     private Delivered withOtherApplications(Delivered events) {
         Set<String> satisfied = new HashSet<>(events.satisfied());
-        nodes.runningOrStopping(events.events().channel()).ofOtherApplications().forEach(satisfied::add);
+        nodes.runningOrStopping(events.events().channel()).independent().forEach(satisfied::add);
         return new Delivered(events.events(), satisfied);
     }
 

@@ -1,20 +1,18 @@
 package org.eeoutbox.relay.delivery.presence;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
@@ -28,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * time, and decides for how long the cache is valid. Thread-safe.
  *
  * <p>Another application's consumer counts while it is stopped too, since only its own next release or {@code forget} removes it.
+ * So does a kept consumer, which {@link IndependentConsumers} has found, until {@code forget}.
  */
 public final class OtherNodes {
 
@@ -42,13 +41,16 @@ public final class OtherNodes {
     private volatile boolean described;
     private volatile boolean listed;
     private volatile boolean outage;
+    private volatile List<DescribedConsumer> toKeep = List.of();
     private volatile Map<String, ChannelNodes> running = Map.of();
     private volatile Map<String, ChannelNodes> runningOrStopping = Map.of();
 
     // Only listed and notListed use the following fields, and the poll calls them under its monitor.
     private final Map<UUID, NodeDirectory.Entry> descriptions = new HashMap<>();
     private final Map<UUID, Long> seenAt = new HashMap<>();
+    private final IndependentConsumers independent;
     private Set<UUID> runningIds = Set.of();
+    private Set<String> kept = Set.of();
     private @Nullable Long silenceCountsFrom;
     private List<NodeDescription> stoppedElsewhere = List.of();
     private long stoppedReadAt;
@@ -59,6 +61,7 @@ public final class OtherNodes {
         this.shared = own.consumers().stream()
                 .filter(each -> each.source().sharesCopies())
                 .collect(Collectors.groupingBy(DescribedConsumer::source));
+        this.independent = new IndependentConsumers(shared);
         this.tables = tables;
     }
 
@@ -90,14 +93,14 @@ public final class OtherNodes {
      */
     void listed(NodeDirectory.Poll poll, long now, boolean afterLease) {
         listed = poll.running().contains(own.id());
-        update(shared.isEmpty() ? Set.of() : othersRunning(poll, now), now, afterLease);
+        update(shared.isEmpty() ? Set.of() : othersRunning(poll, now), poll.kept(), now, afterLease);
     }
 
     /** Takes a poll without a list of nodes: this node is not described yet, or may not read the list. */
     void notListed(long now) {
         described = false;
         listed = false;
-        update(Set.of(), now, /* afterLease= */ false);
+        update(Set.of(), Set.of(), now, /* afterLease= */ false);
     }
 
     /** Notes that the default store has failed. The other nodes may not have been able to renew their rows either. */
@@ -126,16 +129,18 @@ public final class OtherNodes {
         return others;
     }
 
-    private void update(Set<UUID> others, long now, boolean afterLease) {
+    private void update(Set<UUID> others, Set<String> keptNow, long now, boolean afterLease) {
         Set<UUID> unknown = new HashSet<>(others);
         unknown.removeAll(descriptions.keySet());
         if (!unknown.isEmpty()) {
             descriptions.putAll(tables.get().read(unknown));
         }
-        boolean changed = !others.equals(runningIds);
-        // After the lease's end, a node may have come and gone unseen.
-        if (areRelevant() && own.hasConfiguredName() && (changed || afterLease || isForgettingDue(now))) {
-            stoppedElsewhere = readStoppedElsewhere(others);
+        boolean changed = !others.equals(runningIds) || !keptNow.equals(kept);
+        if (!own.hasConfiguredName() && keptNow.isEmpty()) {
+            stoppedElsewhere = List.of();
+        } else if (areRelevant() && (changed || afterLease || isForgettingDue(now))) {
+            // After the lease's end, a node may have come and gone unseen.
+            stoppedElsewhere = readStoppedElsewhere(others, keptNow);
             stoppedReadAt = now;
             changed = true;
         }
@@ -145,9 +150,16 @@ public final class OtherNodes {
         if (forgotten || changed) {
             descriptions.keySet().retainAll(seenAt.keySet());
             runningIds = others;
+            kept = keptNow;
             runningOrStopping = byChannel(seenAt.keySet());
             running = byChannel(others);
+            independent.compareWith(
+                    newestFirst(others).stream()
+                            .filter(node -> !node.isOtherApplicationThan(own))
+                            .toList(),
+                    now);
         }
+        toKeep = independent.besides(kept, now);
     }
 
     private boolean isForgettingDue(long now) {
@@ -155,48 +167,61 @@ public final class OtherNodes {
     }
 
     /** Leaves out a consumer that this node has too, and that therefore still runs. */
-    private List<NodeDescription> readStoppedElsewhere(Set<UUID> others) {
+    private List<NodeDescription> readStoppedElsewhere(Set<UUID> others, Set<String> keptNow) {
         Set<String> here =
                 own.consumers().stream().map(DescribedConsumer::ownChannel).collect(Collectors.toSet());
         return tables.get().expected().stream()
-                .filter(node -> node.isOtherApplicationThan(own) && !others.contains(node.id()))
+                .filter(node -> !others.contains(node.id()))
+                .map(node -> node.with(each -> node.isOtherApplicationThan(own) || keptNow.contains(each.ownChannel())))
                 .map(node -> node.with(each -> shared.containsKey(each.source()) && !here.contains(each.ownChannel())))
                 .filter(node -> !node.consumers().isEmpty())
                 .toList();
     }
 
-    private Map<String, ChannelNodes> byChannel(Set<UUID> ids) {
-        List<NodeDescription> newestFirst = descriptions.values().stream()
+    private List<NodeDescription> newestFirst(Set<UUID> ids) {
+        return descriptions.values().stream()
                 .sorted(Comparator.comparing(NodeDirectory.Entry::describedAt).reversed())
                 .map(NodeDirectory.Entry::node)
                 .filter(node -> ids.contains(node.id()))
                 .toList();
+    }
+
+    private Map<String, ChannelNodes> byChannel(Set<UUID> ids) {
+        List<NodeDescription> newestFirst = newestFirst(ids);
         Map<String, ChannelNodes> channels = new HashMap<>();
         shared.forEach((source, consumers) ->
                 channels.put(source.channel(), new ChannelNodes(consumers, releases(source, newestFirst))));
         return channels;
     }
 
-    /** A stopped consumer counts only while no node of its application reads the channel, since such a node has replaced it. */
+    /** A stopped consumer that is not kept counts only while no node of its application reads the channel, since such a node has replaced it. */
     private List<ChannelNodes.Release> releases(DescribedConsumer.Source source, List<NodeDescription> nodes) {
-        Set<ChannelNodes.Release> releases = new LinkedHashSet<>();
-        for (NodeDescription node : nodes) {
-            releases.add(new ChannelNodes.Release(
-                    node.competingFor(source),
-                    node.isOtherApplicationThan(own) ? node.application() : ChannelNodes.SAME_APPLICATION));
-        }
-        Map<String, List<DescribedConsumer>> stopped = new TreeMap<>();
-        for (NodeDescription node : stoppedElsewhere) {
-            stopped.computeIfAbsent(node.application(), any -> new ArrayList<>())
-                    .addAll(node.competingFor(source));
-        }
-        releases.removeIf(each -> each.consumers().isEmpty());
-        releases.forEach(each -> stopped.remove(each.application()));
-        stopped.forEach((application, consumers) -> releases.add(new ChannelNodes.Release(consumers, application)));
-        return releases.stream()
-                .filter(each -> !each.consumers().isEmpty()
-                        && each.consumers().get(0).source().sharesCopies())
+        Set<String> reading = nodes.stream()
+                .filter(node -> !node.competingFor(source).isEmpty())
+                .map(NodeDescription::application)
+                .collect(Collectors.toSet());
+        Stream<NodeDescription> stopped = stoppedElsewhere.stream()
+                .map(node -> reading.contains(node.application()) ? node.with(this::isKept) : node);
+        return Stream.concat(nodes.stream(), stopped)
+                .map(node -> {
+                    List<DescribedConsumer> consumers = node.competingFor(source);
+                    return new ChannelNodes.Release(
+                            consumers,
+                            node.isOtherApplicationThan(own)
+                                    || consumers.stream().anyMatch(this::isKept));
+                })
+                .filter(each -> ChannelNodes.shareCopies(each.consumers()))
+                .distinct()
                 .toList();
+    }
+
+    private boolean isKept(DescribedConsumer consumer) {
+        return kept.contains(consumer.ownChannel());
+    }
+
+    /** The consumers, here or on other running nodes, that have to be recorded as kept. */
+    List<DescribedConsumer> toKeep() {
+        return toKeep;
     }
 
     /** Whether this node would know of any running node that shares a channel's copies with it. */

@@ -31,12 +31,13 @@ class ChannelNodesTest {
                     of this subtype         | bill:a        | bill:a mail:a/X       | mail      | ''   | bill mail
                     of another subtype      | bill:a        | bill:a mail:a/Y       | ''        | mail | bill mail
                     a further method        | bill:b        | bill:a,b              | bill      | ''   | bill
-                    a rename                | bill:a        | pay:a                 | ''        | ''   | bill
-                    a moved method          | bill:a,b      | bill:b pay:a          | ''        | ''   | bill
-                    a known rename          | bill:a:M      | pay:a:M mail:a        | mail      | ''   | bill mail
-                    an ambiguous rename     | bill:a        | pay:a mail:a          | ''        | ''   | bill
-                    a rename between others | log:b         | pay:a; bill:a         | pay       | ''   | pay
-                    both names on one node  | log:b         | pay:a; bill:a pay:a   | pay bill  | ''   | bill pay
+            a replacement           | bill:a        | pay:a                 | pay       | ''   | bill pay
+            a moved method          | bill:a,b:M    | bill:b pay:a:M        | ''        | ''   | bill pay
+            a rename                | bill:a:M      | pay:a:M mail:a        | mail      | ''   | bill mail pay
+            two for one             | bill:a        | pay:a mail:a          | pay mail  | ''   | bill mail pay
+            a rename between others | log:b         | pay:a:M; bill:a:M     | pay       | ''   | bill pay
+            two other nodes         | log:b         | pay:a; bill:a         | pay bill  | ''   | bill pay
+            both names on one node  | log:b         | pay:a:M; bill:a:M pay:a:M | pay bill | '' | bill pay
                     an unrelated removal    | bill:a log:b  | bill:a mail:a         | mail      | ''   | bill mail
                     """)
     void decides(
@@ -68,37 +69,11 @@ class ChannelNodesTest {
         assertThat(names(nodes(own, others).onlyHere())).isEqualTo(onlyHere);
     }
 
-    @ParameterizedTest
-    @CsvSource({"mail:a, mail", "bill:a mail:a, mail"})
-    void anotherApplicationsConsumerIsNoRename(String other, String copies) {
-        var nodes = new ChannelNodes(node("bill:a ship:a"), List.of(new ChannelNodes.Release(node(other), "/worker")));
-
-        assertThat(names(nodes.owed("a", List.of()).toProcess())).isEqualTo(copies);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/worker, /worker, pay:a, mail:a, pay",
-        "/worker, /worker, pay:a mail:a, mail:a, pay mail",
-        "/worker, /worker, pay:a, pay:a mail:a, pay mail",
-        "/mail, /worker, pay:a, mail:a, pay mail"
-    })
-    void aRenameIsRecognisedWithinEachApplication(
-            String first, String second, String ofFirst, String ofSecond, String copies) {
-        var nodes = new ChannelNodes(
-                node("bill:a"),
-                List.of(
-                        new ChannelNodes.Release(node(ofFirst), first),
-                        new ChannelNodes.Release(node(ofSecond), second)));
-
-        assertThat(names(nodes.owed("a", List.of()).toProcess())).isEqualTo(copies);
-    }
-
     private static ChannelNodes nodes(String own, String others) {
         return new ChannelNodes(
                 node(own),
                 Stream.of(others.split("; "))
-                        .map(other -> new ChannelNodes.Release(node(other), ChannelNodes.SAME_APPLICATION))
+                        .map(other -> new ChannelNodes.Release(node(other), /* independent= */ false))
                         .toList());
     }
 

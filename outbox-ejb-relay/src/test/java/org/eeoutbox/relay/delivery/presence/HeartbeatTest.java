@@ -130,12 +130,17 @@ class HeartbeatTest implements NodeDirectory {
 
     @Override
     public Optional<Poll> poll() {
-        return Optional.of(new Poll(Set.of(), Set.of(own.id(), other.id()), Set.of()));
+        return Optional.of(new Poll(Set.of(), Set.of(), Set.of(own.id(), other.id()), Set.of()));
     }
 
     @Override
     public Map<UUID, Entry> read(Set<UUID> ids) {
         return Map.of(other.id(), new Entry(other, Instant.EPOCH));
+    }
+
+    @Override
+    public void keep(List<DescribedConsumer> consumers) {
+        throw new AssertionError("These nodes are releases of one application.");
     }
 
     @Override

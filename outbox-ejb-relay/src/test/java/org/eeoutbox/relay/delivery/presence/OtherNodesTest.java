@@ -29,6 +29,7 @@ class OtherNodesTest implements NodeDirectory {
     private final Set<UUID> running = new HashSet<>(Set.of(own.id(), other.id()));
     private final Set<UUID> silent = new HashSet<>();
     private final List<String> statements = new ArrayList<>();
+    private final Set<String> kept = new HashSet<>();
     private boolean granted = true;
     private boolean denied;
     private int second;
@@ -76,13 +77,20 @@ class OtherNodesTest implements NodeDirectory {
 
     @Override
     public Optional<Poll> poll() {
-        return granted ? Optional.of(new Poll(Set.of("orders@bill"), running, silent)) : Optional.empty();
+        return granted
+                ? Optional.of(new Poll(Set.of("orders@bill"), Set.copyOf(kept), running, silent))
+                : Optional.empty();
     }
 
     @Override
     public Map<UUID, Entry> read(Set<UUID> nodes) {
         statements.add("read at " + second);
         return Map.of(other.id(), new Entry(other, Instant.EPOCH));
+    }
+
+    @Override
+    public void keep(List<DescribedConsumer> consumers) {
+        consumers.forEach(each -> kept.add(each.ownChannel()));
     }
 
     @Override
@@ -116,6 +124,26 @@ class OtherNodesTest implements NodeDirectory {
         assertThat(statements).containsExactly("describe at 0", "read at 1");
         assertThat(poll.isExpired()).isFalse();
         assertThat(poll.read()).containsExactly("orders@bill");
+    }
+
+    @Test
+    void aConsumerIsKeptOnceItHasRunForAnHourBesideThisNode() {
+        beatUntil(3_601);
+        assertThat(kept).isEmpty();
+
+        beatUntil(3_602);
+        assertThat(kept).containsExactly("orders@mail");
+    }
+
+    @Test
+    void theHourBeginsAgainAfterTheOtherNodeWasGone() {
+        beatUntil(3_000);
+        running.remove(other.id());
+        beatUntil(3_001);
+        running.add(other.id());
+        beatUntil(6_000);
+
+        assertThat(kept).isEmpty();
     }
 
     @Test

@@ -67,6 +67,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
                             + running.get(0).node().report().name() + ". Remove it from that application first.");
         }
         table.forget(channel, consumer);
+        new SubscriptionTable(session.sql()).stopKeeping(channel, consumer);
         return new Outcome(
                 true, "The status no longer expects the " + subject + ". Its parked events and its inbox stay.");
     }

@@ -32,7 +32,6 @@ import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
-import org.eeoutbox.jpa.store.presence.MixedConsumers;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
@@ -99,11 +98,7 @@ public record OverviewQuery(
                 rows.add(row(new StatusRow(own, all), busiest.get(own.name())));
             }
         }
-        return new DiagnosedOverview(
-                now,
-                rows,
-                reports.summaries(),
-                reports.mixedConsumers().stream().map(MixedConsumers::text).toList());
+        return new DiagnosedOverview(now, rows, reports.summaries(), List.of());
     }
 
     private StatusRow.Index index(Set<String> names, Map<String, Registration> registered) throws SQLException {

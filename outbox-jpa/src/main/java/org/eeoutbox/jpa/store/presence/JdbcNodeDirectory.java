@@ -46,12 +46,18 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     }
 
     private static Poll readPoll(Sql sql) throws SQLException {
-        Poll poll = new Poll(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        Poll poll = new Poll(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
         sql.forEach(
                 row -> {
                     String channel = row.getString("channel");
                     if (channel != null) {
-                        poll.paused().add(Parking.channel(channel, row.getString("consumer")));
+                        String name = Parking.channel(channel, row.getString("consumer"));
+                        if (row.getInt("paused") == 1) {
+                            poll.paused().add(name);
+                        }
+                        if (row.getInt("kept") == 1) {
+                            poll.kept().add(name);
+                        }
                     } else if (row.getInt("runs") == 1) {
                         poll.running().add(sql.uuid(row, "id"));
                     } else {
@@ -59,9 +65,11 @@ public final class JdbcNodeDirectory implements NodeDirectory {
                     }
                 },
                 "SELECT id, CASE WHEN seen_at > " + sql.syntax().later() + " THEN 1 ELSE 0 END AS runs,"
-                        + " NULL AS channel, NULL AS consumer FROM outbox_node n"
+                        + " NULL AS channel, NULL AS consumer, 0 AS paused, 0 AS kept FROM outbox_node n"
                         + " WHERE EXISTS (SELECT 1 FROM outbox_node_consumer c WHERE c.node = n.id)"
-                        + " UNION ALL SELECT NULL, 0, channel, consumer FROM outbox_subscription WHERE paused_since IS NOT NULL",
+                        + " UNION ALL SELECT NULL, 0, channel, consumer, CASE WHEN paused_since IS NULL THEN 0 ELSE 1 END,"
+                        + " CASE WHEN kept_since IS NULL THEN 0 ELSE 1 END FROM outbox_subscription"
+                        + " WHERE paused_since IS NOT NULL OR kept_since IS NOT NULL",
                 -Liveness.NODE_VALIDITY.toMillis());
         return poll;
     }
@@ -74,6 +82,14 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     @Override
     public List<NodeDescription> expected() {
         return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).reports().expected());
+    }
+
+    @Override
+    public void keep(List<DescribedConsumer> consumers) {
+        runner.commit(FAILURE, sql -> {
+            new SubscriptionTable(sql).keep(consumers);
+            return true;
+        });
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.store.presence;
 
-import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.ReportWriter;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -25,9 +23,6 @@ public final class JdbcReportWriter implements ReportWriter {
     private static final String FAILURE = "Cannot write this node's report";
     private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
 
-    private static final LogMessage MIXED_CONSUMERS =
-            () -> new LogMessage.Definition("org.eeoutbox.store", 139, Level.WARNING, "%s");
-
     private record Written(NodeReport report, Instant startedAt, int rows) {}
 
     private final SqlRunner runner;
@@ -38,7 +33,7 @@ public final class JdbcReportWriter implements ReportWriter {
     private final Set<String> split = new HashSet<>();
 
     private volatile Set<String> withMissedEvents = Set.of();
-    private List<MixedConsumers> mixed = List.of();
+
     private @Nullable Written written;
     private long cleanupAt;
 
@@ -104,19 +99,11 @@ public final class JdbcReportWriter implements ReportWriter {
         long now = clock.getAsLong();
         if (now - cleanupAt >= 0) {
             cleanupAt = now + CLEANUP_INTERVAL.toNanos();
-            NodeReports reports = runner.commit(FAILURE, sql -> {
-                NodeReports read = table(sql).read();
-                table(sql).removeObsolete(read);
-                return read;
+            runner.commit(FAILURE, sql -> {
+                table(sql).removeObsolete(table(sql).read());
+                return true;
             });
-            warnOf(reports.mixedConsumers());
         }
-    }
-
-    /** The later of two nodes has its second cleanup just when the two have differed for an hour. */
-    private void warnOf(List<MixedConsumers> found) {
-        found.stream().filter(each -> !mixed.contains(each)).forEach(each -> MIXED_CONSUMERS.log(each.text()));
-        mixed = found;
     }
 
     @Override

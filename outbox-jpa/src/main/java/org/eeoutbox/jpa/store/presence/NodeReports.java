@@ -28,7 +28,7 @@ import org.eeoutbox.internal.report.Reception;
 public final class NodeReports {
 
     /** For tables without reports, and for a user who may not read them. */
-    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of(), Map.of());
+    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of(), Map.of(), Set.of());
 
     /** How long a node that is gone stays in the list, unless it was the last to run a consumer. */
     private static final Duration LISTED = Duration.ofMinutes(10);
@@ -43,6 +43,9 @@ public final class NodeReports {
     private final List<ReportedNode> nodes;
     private final List<Unreported> unreported;
     private final Map<UUID, NodeDirectory.Entry> descriptions;
+
+    /** The own channels of the consumers that stay until an operator forgets them, or until they are renamed. */
+    private final Set<String> kept;
 
     /** By the consumer's own channel, such as {@code orders@billing}. */
     private final Map<String, List<OnNode>> consumers = new TreeMap<>();
@@ -59,8 +62,10 @@ public final class NodeReports {
             Instant now,
             List<ReportedNode> nodes,
             List<Unreported> unreported,
-            Map<UUID, NodeDirectory.Entry> descriptions) {
+            Map<UUID, NodeDirectory.Entry> descriptions,
+            Set<String> kept) {
         this.descriptions = descriptions;
+        this.kept = kept;
         this.now = now;
         this.nodes = nodes;
         this.unreported = unreported;
@@ -122,10 +127,6 @@ public final class NodeReports {
                 .map(OnNode::node)
                 .filter(node -> !node.stopped() && !node.isRunning(now))
                 .max(Comparator.comparing(ReportedNode::seenAt));
-    }
-
-    public List<MixedConsumers> mixedConsumers() {
-        return MixedConsumers.among(running(), descriptions, now);
     }
 
     /** The own channels of all reported consumers. */
@@ -191,6 +192,9 @@ public final class NodeReports {
     private boolean replaces(ReportedNode node, OnNode last) {
         NodeDirectory.Entry before = descriptions.get(last.node().report().id());
         NodeDirectory.Entry after = descriptions.get(node.report().id());
+        if (kept.contains(last.consumer().ownChannel())) {
+            return before != null && after != null && renames(after.node(), before.node(), last.consumer());
+        }
         if (before == null || after == null) {
             return hasTakenOver(node.report(), last);
         }
@@ -203,6 +207,13 @@ public final class NodeReports {
                 || (after.node().hasNameOf(before.node())
                         && after.describedAt().isAfter(before.describedAt())
                         && continues(node.report(), last, competes));
+    }
+
+    /** Whether a node runs a method of another node's consumer under a new name. */
+    private static boolean renames(NodeDescription after, NodeDescription before, ConsumerReport consumer) {
+        return before.consumers().stream()
+                .filter(each -> each.ownChannel().equals(consumer.ownChannel()))
+                .anyMatch(old -> after.competingFor(old.source()).stream().anyMatch(old::sharesMethod));
     }
 
     /**

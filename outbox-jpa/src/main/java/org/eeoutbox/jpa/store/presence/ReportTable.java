@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -205,7 +206,8 @@ public record ReportTable(Sql sql) {
                     ? isStarting(other, descriptions.get(other.id()))
                     : (same.stopped() || same.isRunning(now));
         });
-        return new NodeReports(now, List.copyOf(nodes.values()), others, descriptions);
+        Set<String> kept = sql.unlessDenied(any -> new SubscriptionTable(sql).kept(), Set.of());
+        return new NodeReports(now, List.copyOf(nodes.values()), others, descriptions, kept);
     }
 
     /** Whether a node has not renewed its row since its start. In a crash loop, there is always such a node. */

@@ -93,6 +93,30 @@ public record SubscriptionTable(Sql sql) {
                 "SELECT channel, consumer FROM outbox_subscription WHERE paused_since IS NOT NULL"));
     }
 
+    /** Returns the parking channels of the consumers that only an operator removes. */
+    Set<String> kept() throws SQLException {
+        return Set.copyOf(sql.list(
+                row -> Parking.channel(row.getString("channel"), row.getString("consumer")),
+                "SELECT channel, consumer FROM outbox_subscription WHERE kept_since IS NOT NULL"));
+    }
+
+    /** Locks the rows in the order of {@link #report}. */
+    void keep(List<DescribedConsumer> consumers) throws SQLException {
+        for (DescribedConsumer each : consumers.stream()
+                .sorted(Comparator.comparing(DescribedConsumer::ownChannel))
+                .toList()) {
+            sql.update(
+                    "UPDATE outbox_subscription SET kept_since = CURRENT_TIMESTAMP" + KEY + " AND kept_since IS NULL",
+                    each.source().channel(),
+                    each.name());
+        }
+    }
+
+    /** Lets a release remove a consumer again, should it return. */
+    public void stopKeeping(String channel, String consumer) throws SQLException {
+        sql.update("UPDATE outbox_subscription SET kept_since = NULL" + KEY, channel, consumer);
+    }
+
     public List<Row> all() throws SQLException {
         Instant now = sql.now();
         return sql.list(

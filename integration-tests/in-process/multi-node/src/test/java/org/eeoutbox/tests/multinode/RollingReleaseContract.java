@@ -157,14 +157,15 @@ abstract class RollingReleaseContract extends RollingReleases {
     }
 
     @Test
-    void aRenamedConsumerHasEachEffectUnderOneName() throws SQLException {
+    void aConsumerThatReplacesAnotherOneGetsEveryEventAndSoDoesTheOther() throws SQLException {
         Release old = start(Ledger.class);
         Release next = start(Journal.class);
 
         deliverOn(old, next, old);
+        next.node().startHeartbeats();
 
-        assertSteps("ledger", 1, 5);
-        assertSteps("journal", 3);
+        assertSteps("ledger", 1, 3, 5);
+        assertSteps("journal", 1, 3, 5);
     }
 
     @Test

@@ -144,6 +144,7 @@ abstract class RollingReleases extends Releases {
 
     Release startAs(String source, Class<?>... consumers) {
         settings.put("outbox.source", source);
+        settings.remove("outbox.source", "");
         return start(consumers);
     }
 }

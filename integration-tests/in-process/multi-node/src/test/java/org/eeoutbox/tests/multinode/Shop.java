@@ -153,7 +153,7 @@ public final class Shop {
         }
     }
 
-    static void effect(String name) {
+    public static void effect(String name) {
         String tenant = new ShopTenants().current().map(each -> " of " + each).orElse("");
         try (Connection connection =
                 InitialContext.<DataSource>doLookup("java:app/jdbc/shop").getConnection()) {

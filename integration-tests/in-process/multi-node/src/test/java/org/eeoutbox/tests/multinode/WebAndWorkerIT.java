@@ -11,14 +11,15 @@ import org.eeoutbox.internal.operations.DiagnosedOverview.Suggestion;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.ChannelStatus.State;
+import org.eeoutbox.tests.multinode.Deployed.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two applications on one local channel, of which the worker is renamed, retired or lacks its source. */
+/** Two applications on one local channel, of which the worker is renamed, is retired or has no source of its own. */
 @Tag("smoke")
 class WebAndWorkerIT extends RollingReleases {
-
-    private static final String NOTICE = "give each its own outbox.source";
 
     @ApplicationScoped
     static class RenamedPrints {
@@ -33,19 +34,29 @@ class WebAndWorkerIT extends RollingReleases {
         return Postgres.builder().fsync(false).start();
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"LOCAL, '', ''", "LOCAL, /shop, /shop", "LOCAL, /web, ''", "LOOPBACK, /shop, /shop"})
     @Tag("guard")
-    void aRenameInTheWorkerRepeatsNoEffect() throws SQLException {
-        Release web = startAs("web", Ledger.class);
-        Release old = startAs("worker", Prints.class);
-        Release next = startAs("worker", RenamedPrints.class);
+    void bothGetEveryEventWithoutSourcesOfTheirOwn(Source transport, String ofWeb, String ofWorker)
+            throws SQLException {
+        useBroker(transport);
+        Release web = startAs(ofWeb, Ledger.class);
+        Release worker = startAs(ofWorker, Mails.class);
+        deliverOn(web, worker);
 
-        deliverOn(web, old, next, web);
-        List.of(old, next).forEach(each -> each.node().startHeartbeats());
+        stop(worker);
+        deliverOn(web);
+        stop(web);
+        Release restarted = startAs(ofWeb, Ledger.class);
+        deliverOn(restarted);
+        assertThat(row("orders@mailer").status().state()).isNotEqualTo(State.OK);
 
-        assertSteps("ledger", 1, 3, 5, 7);
-        // The two names are different consumers, so they keep no order between them.
-        assertThat(effectsOf("printer a ")).containsExactlyInAnyOrder("1", "3", "5", "7");
+        stop(restarted);
+        deliverOn(startAs(ofWorker, Mails.class));
+        startAs(ofWeb, Ledger.class).node().startHeartbeats();
+
+        assertSteps("mailer", 1, 3, 5, 7, 9);
+        assertSteps("ledger", 1, 3, 5, 7, 9);
     }
 
     @Test
@@ -79,41 +90,40 @@ class WebAndWorkerIT extends RollingReleases {
     }
 
     @Test
-    void aWorkerWithoutASourceIsNoticedAfterAnHourUntilItHasOne() throws Exception {
-        Release web = startAs("web", Ledger.class);
-        settings.remove("outbox.source");
-        Release worker = start(Mails.class);
-        ageDescriptions(50);
-        assertThat(paste("outboxctl status")).doesNotContain(NOTICE);
-
-        ageDescriptions(10);
-        stop(start(Mails.class)); // A node reads all reports at its start, and then once an hour.
-
-        assertThat(paste("outboxctl status")).contains(NOTICE, "'orders'", "canary");
-        assertThat(paste("outboxctl status --output json")).containsPattern("\"notices\":\\[\"[^\"]*" + NOTICE);
-        assertThat(logged("OUTBOX-139")).singleElement().asString().contains(NOTICE);
-        assertThat(overview().rows()).allMatch(row -> row.status().state() == State.OK);
-
-        Release named = startAs("worker", Mails.class);
+    @Tag("guard")
+    void aConsumerThatHasRunForAnHourBesideANodeWithoutItStaysUntilItIsForgotten() throws Exception {
+        Release web = start(Ledger.class);
+        Release worker = start(Ledger.class, Mails.class);
+        runFor(Duration.ofMinutes(61), web, worker);
         stop(worker);
-        ageDescriptions(60);
-        assertThat(paste("outboxctl status")).doesNotContain(NOTICE);
-        stop(named);
-        deliverOn(web);
-        startAs("worker", Mails.class).node().startHeartbeats();
+        stop(web);
+        Release restarted = start(Ledger.class);
+        deliverOn(restarted);
+        restarted.node().stopHeartbeats();
+
+        Release returned = start(Ledger.class, Mails.class);
+        returned.node().startHeartbeats();
         assertSteps("mailer", 1);
+
+        stop(returned);
+        paste(row("orders@mailer").suggestions().get(0).command().replace(" --dry-run", ""));
+        deliverOn(restarted);
+        assertSteps("ledger", 1, 3);
+        assertNothingToDo(restarted);
     }
 
     @Test
-    void nodesWithTheSameConsumersGetNoNotice() throws Exception {
-        start(Ledger.class);
-        start(Ledger.class, LedgerOfPayments.class);
+    void aCanaryThatIsWithdrawnWithinAnHourLeavesNothingBehind() throws Exception {
+        Release old = start(Ledger.class);
+        Release canary = start(Ledger.class, Mails.class);
+        runFor(Duration.ofMinutes(50), old, canary);
+        stop(canary);
+        runFor(Duration.ofMinutes(50), old);
 
-        ageDescriptions(60);
-        start(Ledger.class);
+        deliverOn(old);
 
-        assertThat(paste("outboxctl status")).doesNotContain(NOTICE);
-        assertThat(logged("OUTBOX-139")).isEmpty();
+        assertSteps("ledger", 1);
+        assertNothingToDo(old);
     }
 
     @Test
@@ -141,9 +151,14 @@ class WebAndWorkerIT extends RollingReleases {
         assertNothingToDo(web);
     }
 
-    private void ageDescriptions(int minutes) throws SQLException {
-        database.execute(
-                "UPDATE outbox_node_consumer SET described_at = described_at - INTERVAL '" + minutes + "' MINUTE");
+    private void runFor(Duration time, Release... nodes) {
+        for (Release each : nodes) {
+            each.node().startHeartbeats();
+            each.node().awaitHeartbeats(2);
+            each.node().advance(time);
+            each.node().awaitHeartbeats(2);
+            each.node().stopHeartbeats();
+        }
     }
 
     private void silenceWorker(int minutes) throws SQLException {
