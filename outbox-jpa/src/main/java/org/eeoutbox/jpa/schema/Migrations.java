@@ -50,13 +50,13 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
     private static final Duration CREATOR_TIMEOUT = Duration.ofSeconds(3);
 
     /** Follows the advice to run outboxctl, whose migration those tools would not find in their own history. */
-    public static final String WITH_OWN_TOOL =
+    private static final String WITH_OWN_TOOL =
             " If Flyway or Liquibase has created the tables, upgrade them with that tool instead.";
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.store");
     private static final String MIGRATE = "run 'outboxctl schema migrate' as the owner of the schema";
     private static final String REPAIR =
-            MIGRATE + ". If the provider" + " drops tables at every start, set outbox.schema=create instead.";
+            MIGRATE + ". If the provider drops tables at every start, set outbox.schema=create instead.";
 
     /**
      * Checks the tables. A later version than ours is fine, since versions only add.
@@ -318,6 +318,11 @@ public record Migrations(Connection connection, SchemaDialect dialect, Names nam
                     sql.execute(statement.replace("CREATE SEQUENCE ", "CREATE SEQUENCE IF NOT EXISTS "));
                 }
             }
+        }
+        if (dialect.commitsAtDdl()) {
+            // Only the last version's row is still open. Without it, other connections would refuse the tables as
+            // outdated: until the caller's transaction commits, or for good if it rolls back.
+            sql.execute("COMMIT");
         }
     }
 }

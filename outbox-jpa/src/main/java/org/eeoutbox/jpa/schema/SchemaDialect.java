@@ -38,6 +38,11 @@ public interface SchemaDialect extends Syntax {
         sql.execute("CREATE SCHEMA \"" + schema + '"');
     }
 
+    /** Whether each DDL statement commits the open transaction. */
+    default boolean commitsAtDdl() {
+        return true;
+    }
+
     /** Runs one attempt at a migration in the current transaction, in which no statement waits longer for a table. */
     default <T> T migrating(Sql sql, Duration lockTimeout, Sql.Work<T> work) throws SQLException {
         return work.in(sql);

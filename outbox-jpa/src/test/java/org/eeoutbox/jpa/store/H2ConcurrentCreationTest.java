@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,13 +56,25 @@ class H2ConcurrentCreationTest {
             assertThat(new Migrations(overtaken, dialect, TableNames.DEFAULT).createAtStartup(""))
                     .isEmpty();
             assertThat(thread.getState()).isNotEqualTo(Thread.State.NEW);
-            // Within a transaction, the last script's row in outbox_schema is not committed yet.
             assertThat(later.get())
                     .as("the version on which the second WAR starts")
-                    .isEqualTo(scripts.latest() - (autoCommit ? 0 : 1));
+                    .isEqualTo(scripts.latest());
             assertThat(scripts.installed(first)).isEqualTo(scripts.latest());
             assertThat(Sql.verbatim(first).exists("SELECT origin_id, done FROM outbox_audit"))
                     .isFalse();
+        }
+    }
+
+    @Test
+    void tablesThatATransactionHasCreatedFitAfterItsRollback() throws Exception {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            connection.setAutoCommit(false);
+            Migrations migrations = new Migrations(connection, Dialect.of(connection), TableNames.DEFAULT);
+            assertThat(migrations.createAtStartup("")).isEmpty();
+
+            connection.rollback();
+
+            assertThat(migrations.check(false, "")).isEmpty();
         }
     }
 }

@@ -217,7 +217,7 @@ public final class PostgreSqlDialect implements Dialect {
                 "SELECT " + PostgreSqlClaimReader.idleLimit(idleTimeout) + " FROM " + row + " FOR UPDATE", parameters);
     }
 
-    /** The roles of earlier releases lack it. */
+    /** A role lacks it if an early roles.sql has made it, and none has been run since. */
     @Override
     public boolean mayLockPendingEvents(Sql sql) throws SQLException {
         return sql.exists("SELECT 1 WHERE has_any_column_privilege('outbox_event', 'UPDATE')");
@@ -390,6 +390,11 @@ public final class PostgreSqlDialect implements Dialect {
     @Override
     public void prepareUpgrade(Connection connection, Scripts scripts, int first) throws SQLException {
         Upgrade.prepare(connection, scripts, first);
+    }
+
+    @Override
+    public boolean commitsAtDdl() {
+        return false;
     }
 
     @Override
