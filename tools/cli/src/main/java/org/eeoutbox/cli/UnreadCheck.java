@@ -201,8 +201,7 @@ record UnreadCheck(Sql sql) {
             return late ? whose + " Check that its application runs, and that its calls succeed." : whose;
         }
         return whose + " No relay has offered that consumer in the last " + Liveness.CONSUMER_VALIDITY.toMinutes()
-                + " minutes. A class of that name that now inherits its @Idempotent name takes them over,"
-                + " and logs OUTBOX-383. Otherwise they are stranded, and later events overtake them."
+                + " minutes, so they are stranded, and later events overtake them."
                 + (late || channel.quarantined().value() > 0 ? restoreConsumer(parked) : "");
     }
 

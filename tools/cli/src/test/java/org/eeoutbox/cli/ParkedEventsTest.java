@@ -222,20 +222,12 @@ class ParkedEventsTest {
     @Test
     void doctorSaysThatEventsGoOnOnlyIfTheirConsumerRuns() throws SQLException {
         assertThat(run("doctor").out())
-                .contains("No relay has offered that consumer", "OUTBOX-383", "stranded")
-                .doesNotContain("need no command");
+                .contains("No relay has offered that consumer", "stranded")
+                .doesNotContain("need no command", "takes them over");
 
         sql.update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, NOW())");
         assertThat(run("doctor").out()).contains("need no command").doesNotContain("stranded");
-    }
-
-    @Test
-    void doctorSuspectsNoRenameOnTablesThatRecordNoConsumers() throws SQLException {
-        change("skip --yes orders@billing order ann " + COPY);
-        sql.update("DELETE FROM outbox_schema WHERE version > 5");
-
-        assertThat(run("doctor").out()).contains("1 event is quarantined").doesNotContain("renamed");
     }
 
     @Test

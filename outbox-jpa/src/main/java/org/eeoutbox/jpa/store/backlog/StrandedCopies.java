@@ -77,8 +77,8 @@ public final class StrandedCopies {
                         "OUTBOX-354 The channel '" + parked.channel() + "' has parked events that are "
                                 + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
                                 + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
-                                + ".on-failure=park'. Unless another one has, or OUTBOX-383 or OUTBOX-384 names the"
-                                + " consumer that takes them over, nothing will retry them. If they are another application's, check that it runs. If the"
+                                + ".on-failure=park'. Unless another one has, nothing will retry them."
+                                + " If they are another application's, check that it runs. If the"
                                 + " consumer was renamed, and has since got these events from a new group or a replay,"
                                 + " restoring its name would repeat their effect. So first discard those that have taken"
                                 + " effect. For the rest, restore the name and the setting until the channel is drained,"
