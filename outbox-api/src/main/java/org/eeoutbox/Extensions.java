@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores CloudEvents extensions as ordinary headers, plus one header that lists them. An older relay would reject a
- * stored {@code ce_*} header, but publishes these.
+ * Stores CloudEvents extensions as ordinary headers, plus one header that lists them. The prefix {@code ce_} is
+ * reserved in stored headers.
  */
 @NullMarked
 final class Extensions {

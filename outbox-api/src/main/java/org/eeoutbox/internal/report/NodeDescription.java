@@ -55,7 +55,7 @@ public record NodeDescription(UUID id, String application, List<DescribedConsume
     }
 
     /**
-     * Compares two nodes' names. Release 11 stored a configured name without its mark.
+     * Compares two nodes' names. A stored row may have a configured name without its mark.
      *
      * @param other any node
      * @return whether they are equal

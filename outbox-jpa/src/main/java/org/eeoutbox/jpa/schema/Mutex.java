@@ -1,6 +1,6 @@
 package org.eeoutbox.jpa.schema;
 
-/** Cluster-wide locks. Each is a migration row of outbox_schema, which nodes of older releases lock too. */
+/** Cluster-wide locks. Each is a migration row of outbox_schema, and every release locks the same one. */
 public enum Mutex {
     /** Held while old rows are removed. */
     RETENTION(1),

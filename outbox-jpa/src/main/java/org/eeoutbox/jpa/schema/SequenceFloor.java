@@ -15,8 +15,8 @@ import org.eeoutbox.jpa.jdbc.Sql;
  * <p>A floor is a whole second, counted in microseconds since 1970. The clock is the one thing that a restore does not
  * rewind, no aggregate outruns it, and the number stays exact in JSON (below 2^53) until the year 2255.
  *
- * <p>Each floor is the time in a row of outbox_schema with a negative version. Every role can read that table in every
- * schema version, so capture needs no other SQL or privilege when a migration or restore changes the version under it.
+ * <p>Each floor is the time in a row of outbox_schema with a negative version. Every role can read that table,
+ * so capture needs no other privilege.
  */
 public enum SequenceFloor {
     /** New counters start above it. Never below {@link #RESTART}. */
@@ -54,7 +54,7 @@ public enum SequenceFloor {
         return "COALESCE((SELECT " + dialect.epochSeconds("applied_at") + " * " + SECOND + row() + "), 0)";
     }
 
-    /** Whether the floor has its row, which older schemas and a dump without data lack. */
+    /** Whether the floor has its row, which a dump without data lacks. */
     public boolean exists(Sql sql) throws SQLException {
         return sql.exists("SELECT version" + row());
     }

@@ -12,8 +12,8 @@ import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventInfo;
 
 /**
- * The English in stored rows that is also a data format. Release 5 and earlier have no columns for these facts, so their
- * rows are parsed here, and their nodes parse the rows that this release writes. Do not reword these sentences.
+ * The English in stored rows that is also a data format. Rows from release 5 and earlier have no columns for these
+ * facts, so their sentences are parsed here. Do not reword them.
  */
 public final class ReleasedSentences {
 

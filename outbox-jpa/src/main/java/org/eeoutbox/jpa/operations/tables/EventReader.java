@@ -181,7 +181,7 @@ public record EventReader(Sql sql) {
         return new LocatedEvent(info, row.getInt("shard"), row.getLong("position"));
     }
 
-    /** An unknown type, a wrong store, a consumer's request and an open circuit are stored as a retry, which relays of earlier releases understand. */
+    /** An unknown type, a wrong store, a consumer's request and an open circuit are stored as a retry, with their own error kind. */
     private EventInfo.Waiting waiting(ResultSet row) throws SQLException {
         String reason = row.getString("reason");
         String kind = row.getString("error_kind");

@@ -28,8 +28,8 @@ public record SubscriptionTable(Sql sql) {
     private static final String KEY = " WHERE channel = ? AND consumer = ?";
 
     /**
-     * Rows whose times differ by at most this much count as reported together. Release 6 gives each row its own time on
-     * MySQL and MariaDB.
+     * Rows whose times differ by at most this much count as reported together. Rows that release 6 stored on MySQL
+     * and MariaDB each have their own time.
      */
     private static final Duration SAME_REPORT = Duration.ofSeconds(2);
 

@@ -3,8 +3,8 @@ package org.eeoutbox.jpa.store.rollout;
 import java.util.stream.Stream;
 
 /**
- * How a consumer can get the events that it has missed. The names are stored in outbox_rollout. The constants with a
- * command avoid release 8's names, for which that release would advise a replay to all consumers.
+ * How a consumer can get the events that it has missed. The names are stored in outbox_rollout, whose older
+ * rows have other names; see {@link #named}.
  */
 enum Remedy {
     CATCH_UP(

@@ -25,7 +25,7 @@ import org.eeoutbox.spi.Backlog;
 
 /**
  * Finds the channels whose events are overdue because no relay has them, as after a rename. A relay renews its channels' rows in
- * outbox_served however far behind it is. Older relays and tables have no such rows, so a channel without one counts only if its oldest
+ * outbox_served however far behind it is. A relay whose user may not write that table has no such rows, so a channel without one counts only if its oldest
  * event has not moved since the last check. The parked events of a consumer that no relay has count too, also in quarantine, since no
  * other gauge shows them. They have their own log message. Thread-safe.
  */
@@ -104,7 +104,7 @@ public final class UnservedChannels {
 
     /**
      * Renews this relay's rows in outbox_served, and returns for each channel there whether its row was still valid.
-     * Empty if the table is missing or access is denied.
+     * Empty if access is denied.
      */
     private Map<String, Boolean> renew(Set<String> served, Duration validity) {
         // The transaction has nothing else to keep, so it needs no savepoint.
