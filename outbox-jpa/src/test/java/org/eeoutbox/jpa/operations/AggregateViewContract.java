@@ -54,7 +54,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The view of an aggregate and the search, on every database and under the production roles. The store moves the rows. The test
@@ -78,20 +77,16 @@ abstract class AggregateViewContract {
     private OutboxStore relay;
     private Parking writer;
 
-    /** Drops all tables, and runs the scripts up to a version. */
-    abstract void install(int version);
+    /** Drops all tables, and runs the scripts. */
+    abstract void install();
 
     abstract DataSource owner();
 
     abstract DataSource as(String role);
 
     @BeforeEach
-    void installLatest() {
-        open(Integer.MAX_VALUE);
-    }
-
-    private void open(int version) {
-        install(version);
+    void open() {
+        install();
         schema = new Schema(owner(), Schema.Mode.VALIDATE, TableNames.DEFAULT);
         DataSource ofRelay = as("outbox_relay");
         OperationsDatabase database = new OperationsDatabase(as("outbox_operator"), schema);
@@ -102,10 +97,8 @@ abstract class AggregateViewContract {
         writer = new JdbcParking(ofRelay, schema, 2);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4, 5, 6, 7, 8, 9, 10})
-    void anIncidentIsShownOnTablesOfEachVersion(int version) throws SQLException {
-        open(version);
+    @Test
+    void anIncidentIsShownAtEachStep() throws SQLException {
         UUID first = fire("42");
         UUID second = fire("42");
         assertThat(summaries()).containsExactly("PENDING", "PENDING");
@@ -136,25 +129,15 @@ abstract class AggregateViewContract {
         assertThat(search(first.toString()).events()).containsExactly(events().get(events().size() - 1));
         assertThat(search("42").aggregates()).containsExactly(ORDER);
         assertThat(inspection.aggregate(ORDER, 50).notes()).isEmpty();
-        if (version >= 5) {
-            assertThat(audit(second)).containsExactly("discard");
-            assertThat(summaries())
-                    .containsExactly(
-                            "PUBLISHED billing=DISCARDED shipping=PROCESSED",
-                            "PUBLISHED billing=PROCESSED shipping=PROCESSED");
-        } else {
-            // Nothing records which event the discarded copy was of.
-            assertThat(summaries())
-                    .containsExactly(
-                            "RECEIVED billing=DISCARDED shipping=UNKNOWN",
-                            "PUBLISHED billing=UNKNOWN shipping=PROCESSED",
-                            "PUBLISHED billing=PROCESSED shipping=PROCESSED");
-        }
+        assertThat(audit(second)).containsExactly("discard");
+        assertThat(summaries())
+                .containsExactly(
+                        "PUBLISHED billing=DISCARDED shipping=PROCESSED",
+                        "PUBLISHED billing=PROCESSED shipping=PROCESSED");
     }
 
     @Test
-    void aServiceThatOnlyConsumesFindsTheRepairOfADeliveredCopyOnVersionFive() throws SQLException {
-        open(5);
+    void aServiceThatOnlyConsumesFindsTheRepairOfADeliveredCopy() throws SQLException {
         UUID original = UuidCreator.getTimeOrderedEpoch();
         UUID copy = park(BILLING, original, 1);
         quarantine(BILLING);
@@ -226,10 +209,8 @@ abstract class AggregateViewContract {
                 .containsExactly("skip");
     }
 
-    @ParameterizedTest
-    @CsvSource({"6, Invoices.send", "7, billing"})
-    void theFailedConsumerStaysWithItsError(int version, String listed) {
-        open(version);
+    @Test
+    void theFailedConsumerStaysWithItsError() {
         UUID id = fire("42");
         for (Optional<Duration> retryAfter : List.of(Optional.of(Duration.ZERO), Optional.of(Duration.ofHours(1)))) {
             settle(
@@ -243,13 +224,13 @@ abstract class AggregateViewContract {
                                     "Invoices.send: No price",
                                     retryAfter,
                                     true))));
-            assertThat(summaries()).containsExactly("WAITING " + listed + "=WAITING");
+            assertThat(summaries()).containsExactly("WAITING billing=WAITING");
         }
 
         operations.skip(new AggregateKey("orders", "order", "42"), id, WHY);
-        assertThat(summaries()).containsExactly("SKIPPED " + listed + "=SKIPPED");
+        assertThat(summaries()).containsExactly("SKIPPED billing=SKIPPED");
         operations.republish(id, WHY);
-        assertThat(summaries()).containsExactly("WAITING " + listed + "=WAITING");
+        assertThat(summaries()).containsExactly("WAITING billing=WAITING");
         assertThat(operations.stackTrace(id)).contains("at Invoices");
     }
 
@@ -263,7 +244,7 @@ abstract class AggregateViewContract {
     }
 
     @Test
-    void theSentencesThatRelease5ParsesAreStillWritten() throws SQLException {
+    void anAuditRowWithoutThoseColumnsIsReadFromItsSentence() throws SQLException {
         UUID discarded = discardOneAndFailToDiscardAnother();
 
         update("UPDATE outbox_audit SET done = NULL, event_type = NULL, event_sequence = NULL");
@@ -334,10 +315,8 @@ abstract class AggregateViewContract {
                         "PUBLISHED billing=UNKNOWN shipping=UNKNOWN", "PUBLISHED billing=QUARANTINED shipping=UNKNOWN");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 6, 7})
-    void aListNamesAParkedEventByItsOwnIdAndItsConsumer(int version) {
-        open(version);
+    @Test
+    void aListNamesAParkedEventByItsOwnIdAndItsConsumer() {
         UUID original = UuidCreator.getTimeOrderedEpoch();
         UUID copy = park(BILLING, original, 701);
         quarantine(BILLING);
@@ -364,10 +343,8 @@ abstract class AggregateViewContract {
         return inspection.events(criteria, 10, Optional.empty()).items();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {6, 7})
-    void aRequestToReprocessIsFoundByItsArguments(int version) throws SQLException {
-        open(version);
+    @Test
+    void aRequestToReprocessIsFoundByItsArguments() throws SQLException {
         UUID id = fire("42");
         publish("orders");
         processed("bil_ing", id);

@@ -18,11 +18,11 @@ class H2AggregateViewTest extends AggregateViewContract {
     private static final JdbcConnectionPool POOL = JdbcConnectionPool.create("jdbc:h2:mem:aggregate-view", "sa", "");
 
     @Override
-    void install(int last) {
+    void install() {
         DatabaseServer.execute(POOL, "DROP ALL OBJECTS");
         try (Connection connection = POOL.getConnection()) {
             Scripts scripts = new Scripts(Dialect.of(connection), TableNames.DEFAULT);
-            for (int version = 1; version <= Math.min(last, scripts.latest()); version++) {
+            for (int version = 1; version <= scripts.latest(); version++) {
                 DatabaseServer.execute(POOL, scripts.statements(version).toArray(String[]::new));
             }
         } catch (SQLException e) {

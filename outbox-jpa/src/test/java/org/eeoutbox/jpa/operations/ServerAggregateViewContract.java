@@ -34,9 +34,9 @@ abstract class ServerAggregateViewContract extends AggregateViewContract {
     abstract long rowsRead(Connection connection) throws SQLException;
 
     @Override
-    void install(int version) {
+    void install() {
         server().reset();
-        server().install(version);
+        server().install();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -24,12 +25,11 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import javax.sql.DataSource;
-import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.jpa.DatabaseServer;
-import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.jdbc.SqlContext;
 import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
@@ -40,7 +40,6 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
 import org.eeoutbox.spi.OutboxStore;
-import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,13 +90,15 @@ abstract class ProductionContract {
         }
     }
 
-    /** On InnoDB the second case stops in the middle of a script, which cannot be rolled back. */
+    /**
+     * On InnoDB the second case stops in the middle of a script, which cannot be rolled back. Plain SQL stands for the last
+     * release's nodes, which run on these tables.
+     */
     @ParameterizedTest
     @CsvSource({"2, outbox_published", "2, outbox_aggregate", "4, outbox_audit"})
     void eventsFlowWhileAMigrationWaitsForALongReader(int version, String table) throws Exception {
         server().install(version);
         DataSource node = server().as("outbox_application", "outbox_relay");
-        OutboxStore store = open(node);
         Future<?> migration;
 
         try (Connection reader = holding("SELECT 1 FROM " + table)) {
@@ -109,7 +110,7 @@ abstract class ProductionContract {
             await().atMost(DEADLINE)
                     .until(() -> blocked.getCount() == 0 || !waiting().isEmpty());
 
-            assertThat(async(() -> fireAndPublish(node, store))).succeedsWithin(DEADLINE);
+            assertThat(async(() -> fireAndPublish(node))).succeedsWithin(DEADLINE);
             assertThat(strings(node, "SELECT aggregateid FROM outbox_published"))
                     .containsExactly("a");
             await().atMost(DEADLINE).until(() -> blocked.getCount() == 0);
@@ -236,18 +237,20 @@ abstract class ProductionContract {
                 .renew();
     }
 
-    private static int fireAndPublish(DataSource node, OutboxStore store) throws SQLException {
+    private static int fireAndPublish(DataSource node) throws SQLException {
+        String columns =
+                "channel, shard, id, aggregatetype, aggregateid, type, schema_version, content_type, occurred_at";
         try (Connection connection = node.getConnection()) {
-            OutboxMessage message = OutboxMessage.about("order", "a")
-                    .type("placed")
-                    .channel("orders")
-                    .build();
-            DirectCapture.append(connection, schema(node), 1, message);
-        }
-        OutboxStore.Limits limits = new OutboxStore.Limits(10, 1 << 20, Duration.ofMinutes(1));
-        try (OutboxStore.Claim claim =
-                store.claim(new ShardId("orders", 0), limits).orElseThrow()) {
-            return claim.settle(OutboxStore.Outcome.published(claim.events()));
+            Sql sql = new SqlContext(Dialect.of(connection), TableNames.DEFAULT).on(connection);
+            sql.update("INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence)"
+                    + " VALUES ('orders', 'order', 'a', 1)");
+            sql.update(
+                    "INSERT INTO outbox_event (" + columns + ")"
+                            + " VALUES ('orders', 0, ?, 'order', 'a', 'placed', 1, 'text/plain', CURRENT_TIMESTAMP)",
+                    UUID.randomUUID());
+            sql.update("INSERT INTO outbox_published (position, published_at, " + columns + ")"
+                    + " SELECT position, CURRENT_TIMESTAMP, " + columns + " FROM outbox_event");
+            return sql.update("DELETE FROM outbox_event");
         }
     }
 
@@ -291,8 +294,14 @@ abstract class ProductionContract {
                 .get(0));
     }
 
-    int latest() {
-        return new Scripts(schema(server().superuser()).dialect(), TableNames.DEFAULT).latest();
+    int latest() throws SQLException {
+        return new Scripts(dialect(), TableNames.DEFAULT).latest();
+    }
+
+    private Dialect dialect() throws SQLException {
+        try (Connection connection = server().superuser().getConnection()) {
+            return Dialect.of(connection);
+        }
     }
 
     private boolean isPostgreSql() {

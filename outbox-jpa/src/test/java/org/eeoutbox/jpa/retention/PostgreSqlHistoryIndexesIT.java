@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
-import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.jpa.PostgreSqlRoles;
-import org.eeoutbox.jpa.capture.DirectCapture;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
@@ -37,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A BRIN index while a partition is open, and B-trees once it has closed. */
 class PostgreSqlHistoryIndexesIT {
 
+    private static final int LATEST = Integer.MAX_VALUE;
     private static final int ROWS = 60_000;
     private static final Duration YEAR = Duration.ofDays(365);
 
@@ -61,7 +60,7 @@ class PostgreSqlHistoryIndexesIT {
     @ValueSource(booleans = {false, true})
     void onlyClosedPartitionsGetBTreesTheNewestFirst(boolean renamed) throws SQLException {
         names = renamed ? new TableNames("My Shop", "outbox_Own-") : names;
-        migrate(1, 4);
+        migrate(1, LATEST);
         partition("older", -3);
         partition("old", -2);
         partition("open", 0);
@@ -80,7 +79,7 @@ class PostgreSqlHistoryIndexesIT {
 
     @Test
     void anOperatorsLookUpsAndErasuresReadLittleOfTheOpenPartition() throws SQLException {
-        migrate(1, 4);
+        migrate(1, LATEST);
         partition("open", 0);
         publish(ROWS, 0);
         execute("ANALYZE outbox_published");
@@ -97,7 +96,7 @@ class PostgreSqlHistoryIndexesIT {
         publish(10, -2);
         List<String> before = indexes("default", "btree");
 
-        migrate(4, 4);
+        migrate(4, LATEST);
         retention(PostgreSqlRoles.as("outbox_relay", postgres)).run();
 
         assertThat(indexes("default", "btree")).hasSize(3).isEqualTo(before);
@@ -108,7 +107,6 @@ class PostgreSqlHistoryIndexesIT {
     @Test
     void captureContinuesWhileAMigrationFromVersionTwoWaitsForAReaderOfTheHistory() throws SQLException {
         migrate(1, 2);
-        Schema schema = schema(owner);
         CompletableFuture<Void> migration;
         try (Connection reader = owner.getConnection();
                 Connection application = owner.getConnection()) {
@@ -119,14 +117,14 @@ class PostgreSqlHistoryIndexesIT {
                     !strings("SELECT pid FROM pg_locks WHERE NOT granted").isEmpty());
 
             Sql.verbatim(application).execute("SET lock_timeout = 100");
-            DirectCapture.append(
-                    application,
-                    schema,
-                    1,
-                    OutboxMessage.about("order", "a")
-                            .type("placed")
-                            .channel("orders")
-                            .build());
+            // As the capture of the last release does, which runs on these tables.
+            Sql.verbatim(application)
+                    .execute(
+                            "INSERT INTO outbox_aggregate (channel, aggregatetype, aggregateid, last_sequence)"
+                                    + " VALUES ('orders', 'order', 'a', 1);"
+                                    + " INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, sequence, type,"
+                                    + " schema_version, content_type, occurred_at)"
+                                    + " VALUES ('orders', 0, gen_random_uuid(), 'order', 'a', 1, 'placed', 1, 'text/plain', now())");
         }
         migration.join();
 
@@ -147,7 +145,7 @@ class PostgreSqlHistoryIndexesIT {
 
     @Test
     void aReplayDoesNotReadLaterHistory() throws SQLException {
-        migrate(1, 4);
+        migrate(1, LATEST);
         partition("old", -2);
         partition("open", 0);
         publish(500, -2);
@@ -216,8 +214,9 @@ class PostgreSqlHistoryIndexesIT {
     private void migrate(int from, int to) throws SQLException {
         try (Connection connection = owner.getConnection()) {
             connection.setAutoCommit(false);
-            for (int version = from; version <= to; version++) {
-                for (String statement : new Scripts(Dialect.of(connection), names).statements(version)) {
+            Scripts scripts = new Scripts(Dialect.of(connection), names);
+            for (int version = from; version <= Math.min(to, scripts.latest()); version++) {
+                for (String statement : scripts.statements(version)) {
                     Sql.verbatim(connection).execute(statement);
                 }
             }

@@ -24,6 +24,7 @@ import org.eeoutbox.jpa.retention.Application;
 import org.eeoutbox.jpa.retention.Registration;
 import org.eeoutbox.jpa.retention.Retention;
 import org.eeoutbox.jpa.retention.RetentionPeriods;
+import org.eeoutbox.jpa.schema.Migrations;
 import org.eeoutbox.jpa.schema.SequenceFloor;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.Outcome;
@@ -267,7 +268,8 @@ abstract class SequenceContract {
         expire();
         assertThat(ids("outbox_aggregate")).containsExactly("a");
 
-        Producer.migrate(owner);
+        assertThat(new Migrations(connection, producer.schema.dialect(), producer.schema.names()).check(true, "."))
+                .isEmpty();
         expire();
 
         assertThat(ids("outbox_aggregate")).isEmpty();

@@ -47,9 +47,10 @@ abstract class DoctorContract {
                 .contains("error    schema: The database lacks")
                 .doesNotContain("failed");
         script(run("schema print --to-version 2").out());
-        assertThat(findings("schema")).contains("warning", "schema version 2", "schema migrate");
-        assertThat(run("status").out()).startsWith("No channels");
+        assertThat(findings("schema")).startsWith("error").contains("schema version 2", "schema migrate");
+        assertThat(run("status").err()).contains("schema version 2", "schema migrate");
         assertThat(run("schema migrate").exitCode()).isZero();
+        assertThat(run("status").out()).startsWith("No channels");
     }
 
     Sql connect() throws SQLException {
@@ -140,8 +141,6 @@ abstract class DoctorContract {
                 .contains(
                         "warning shop_aggregate has about 2000000", "[orders]", "[shop]", "outbox.aggregate.retention")
                 .doesNotContain("release");
-        script("UPDATE shop_schema SET applied_at = '2020-01-01 00:00:00' WHERE version = 1");
-        assertThat(findings("retention", options)).contains("No node of release 1 may be running.");
         register("shop", 14, Optional.of(Duration.ofDays(30)));
         assertThat(findings("retention", options)).isEmpty();
         script(estimate.replace("ROWS", "0"));

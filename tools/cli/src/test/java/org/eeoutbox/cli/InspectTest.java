@@ -75,7 +75,7 @@ class InspectTest {
     @Test
     void aStackTraceIsShortenedUnlessItIsAskedFor() {
         assertThat(run("inspect", "42").out()).contains("at d").doesNotContain("jboss");
-        assertThat(run("inspect", "42", "--stack-traces").out()).contains("at org.jboss.Last");
+        assertThat(run("inspect", "42", "--details").out()).contains("at org.jboss.Last");
         assertThat(run("show", "--details", COPY.toString()).out()).contains("at org.jboss.Last");
         assertThat(consumers().get(0).getString("stackTrace")).isEqualTo(TRACE);
     }

@@ -404,7 +404,7 @@ class OutboxctlIT {
 
         Answer empty = ctl("find", "--url", url().replace("/postgres", "/template1"));
         assertThat(empty.exitCode).isEqualTo(3);
-        assertThat(empty.err).contains("The database lacks outbox_schema").contains("v1.sql");
+        assertThat(empty.err).contains("The database lacks the outbox tables", "outboxctl schema migrate", "v1.sql");
 
         Answer missing = ctl("find", "--url", "jdbc:h2:" + directory.resolve("misspelt"));
         assertThat(missing.exitCode).isEqualTo(3);

@@ -39,8 +39,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Each test stages the incident under one heading of the runbook, and must run all its commands in the page's order. The channel
@@ -235,30 +233,6 @@ class RunbookIT {
         assertThat(shop.published()).containsExactly(successor, newer);
         assertThat(shop.topic.get(0).previousSequence()).hasValue(0);
         statusShowsNothingUnpublished();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4, 6})
-    void discardAndRetryWorkOnOlderTables(int version) throws SQLException {
-        database.install("schema", "print", "--to-version=" + version);
-        shop.requestedWait = Duration.ofHours(1);
-        List<UUID> events = List.of(shop.fire("1", "{}"), shop.fire("1", "{}"), shop.fire("1", "{}"));
-        shop.drain();
-        shop.requestedWait = Duration.ZERO;
-        database.sql("UPDATE outbox_waiting SET type = 'order.wrong' WHERE sequence = 2");
-
-        assertThat(discard("--type order.wrong --include-unpublished --until now --yes --output json")
-                        .json())
-                .containsKeys("until", "notes", "done");
-        assertThat(database.outboxctl(OPERATOR, "retry", "--consumer=billing", "--reason=r")
-                        .out())
-                .contains("by their channel");
-        assertThat(database.outboxctl(OPERATOR, "retry", "--all", "--reason=r").exitCode())
-                .isZero();
-        shop.drain();
-
-        assertThat(shop.published()).containsExactly(events.get(0), events.get(2));
-        assertThat(shop.topic.get(1).previousSequence()).hasValue(1);
     }
 
     @Test
@@ -532,7 +506,7 @@ class RunbookIT {
     void pendingEventsSurviveTheMigration() throws SQLException {
         database.install("schema", "print", "--to-version=2");
         database.sql("REVOKE ALL ON outbox_audit FROM outbox_operator");
-        UUID before = shop.fire("1", "{}");
+        UUID before = database.storeAnEvent();
 
         assertThat(run(OPERATOR, "schema status", 1)).contains("version 2");
         run(OWNER, "schema migrate", 0);

@@ -50,8 +50,8 @@ record SchemaScenario(DatabaseServer server) {
         assertThat(run(admin(), "My shop", "schema", "status").exitCode()).isEqualTo(1);
         execute(ok("My shop", "schema", "print", "--from-version=1", "--to-version=2")
                 .out());
-        ok("My shop", "find");
-        assertThat(run(admin(), "My shop", "schema", "status").out()).contains("some features need 10");
+        assertThat(run(admin(), "My shop", "find").err()).contains("outboxctl schema migrate");
+        assertThat(run(admin(), "My shop", "schema", "status").out()).contains("this release needs 10");
         assertThat(run(admin(), "My shop", "restart-sequences", "--reason=restore", "--yes")
                         .err())
                 .contains("outboxctl schema migrate");

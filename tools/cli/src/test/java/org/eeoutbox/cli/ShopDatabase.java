@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.UUID;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
 import org.eeoutbox.lab.Postgres;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -47,6 +48,15 @@ final class ShopDatabase implements AutoCloseable {
         sql(asOwner("schema", "print", "--roles"));
         sql("GRANT outbox_application, outbox_relay TO shop; GRANT outbox_operator, outbox_eraser TO oncall");
         sql("ALTER ROLE shop PASSWORD '" + PASSWORD + "' VALID UNTIL 'infinity'");
+    }
+
+    /** Inserts the row itself, since the capture refuses older tables. */
+    UUID storeAnEvent() throws SQLException {
+        UUID id = UUID.randomUUID();
+        sql("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
+                + " content_type, payload, occurred_at) VALUES ('orders', 0, '" + id + "', 'order', '1',"
+                + " 'order.placed', 1, 'application/json', '{}', now())");
+        return id;
     }
 
     void backUp() throws SQLException {

@@ -100,7 +100,7 @@ class UpgradePagesIT {
     })
     void theStepsUpgradeTheTablesAndTheRoles(String release, int version) throws IOException, SQLException {
         install(release, version);
-        UUID pending = storeAnEvent();
+        UUID pending = database.storeAnEvent();
         List<String> commands = commands(SCHEMA, 4);
         assertThat(outboxctl(DBA, commands.get(0)).exitCode()).isEqualTo(version < 10 ? 1 : 0);
 
@@ -113,7 +113,7 @@ class UpgradePagesIT {
     @Test
     void printedSqlReplacesTheMigration() throws IOException, SQLException {
         install("release-10", 9);
-        UUID pending = storeAnEvent();
+        UUID pending = database.storeAnEvent();
         List<String> commands = commands(SCHEMA, 4);
 
         database.sql(DBA, run(DBA, commands.get(2)));
@@ -137,7 +137,7 @@ class UpgradePagesIT {
     void anOwnerOutsideTheRelaysRoleGetsThePagesGrant(int version) throws IOException, SQLException {
         createTables(version);
         handTheHistoryOver();
-        UUID pending = storeAnEvent();
+        UUID pending = database.storeAnEvent();
         String grant = commands(BEFORE_VERSION_4, 4).get(0);
         String migrate = commands(SCHEMA, 4).get(1);
 
@@ -161,7 +161,7 @@ class UpgradePagesIT {
                 APPLICATION,
                 "CREATE TABLE outbox_published_p2020010100 PARTITION OF outbox_published"
                         + " FOR VALUES FROM ('2020-01-01 00:00+00') TO ('2020-01-01 01:00+00')");
-        UUID pending = storeAnEvent();
+        UUID pending = database.storeAnEvent();
         List<String> commands = commands(BEFORE_VERSION_4, 4);
         database.sql(commands.get(0));
         database.sql(DBA, run(DBA, commands.get(2)));
@@ -214,15 +214,6 @@ class UpgradePagesIT {
     private static void migrate() throws SQLException {
         run(DBA, "outboxctl schema migrate");
         database.sql(DBA, roles());
-    }
-
-    /** Inserts the row itself, since the capture refuses older tables. */
-    private static UUID storeAnEvent() throws SQLException {
-        UUID id = UUID.randomUUID();
-        database.sql("INSERT INTO outbox_event (channel, shard, id, aggregatetype, aggregateid, type, schema_version,"
-                + " content_type, payload, occurred_at) VALUES ('orders', 0, '" + id + "', 'order', '1',"
-                + " 'order.placed', 1, 'application/json', '{}', now())");
-        return id;
     }
 
     private void assertTheUpgradeIsComplete(UUID pending) throws SQLException {

@@ -61,25 +61,11 @@ class ReloadTest extends EmbeddedConsole {
 
     @Test
     void aRepeatedReprocessIsRecognisedWhateverTheAuditsSentenceSays() {
-        assertReloadDoesNothingAfter("UPDATE outbox_audit SET detail = 'Reworded.'");
-    }
-
-    @Test
-    void aRepeatedReprocessIsRecognisedOnTablesOfVersionSix() {
-        TABLES.sql("DELETE FROM outbox_schema WHERE version >= 7");
-        try {
-            assertReloadDoesNothingAfter("SELECT 1");
-        } finally {
-            TABLES.sql("INSERT INTO outbox_schema (version) VALUES (7), (8), (9), (10)");
-        }
-    }
-
-    private static void assertReloadDoesNothingAfter(String statement) {
         AggregatePagesTest.parkOrder42();
         Reply preview = reprocessing(Tables.PUBLISHED, "shipping");
         OPERATOR.submit(preview, REASON);
         assertThat(deliver()).containsExactly("orders@shipping");
-        TABLES.sql(statement);
+        TABLES.sql("UPDATE outbox_audit SET detail = 'Reworded.'");
 
         assertThat(OPERATOR.submit(preview, REASON).text()).contains(REPEATED);
         assertThat(deliver()).isEmpty();
