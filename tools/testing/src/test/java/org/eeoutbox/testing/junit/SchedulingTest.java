@@ -13,6 +13,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PostPersist;
+import jakarta.transaction.RollbackException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.AvailableAt;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.Outbox;
+import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxSchedule;
@@ -221,7 +223,7 @@ class SchedulingTest {
 
     @Test
     void anIdThatNoEventCanHaveIsNotReportedAsTooLate() {
-        outbox.inTransaction(() -> {
+        assertRollsBack(() -> {
             assertThatThrownBy(() -> schedule.cancel(Library.CardExpired.class, 7L))
                     .isInstanceOf(OutboxMessageException.class)
                     .hasMessageContaining("not a UUID");
@@ -277,7 +279,7 @@ class SchedulingTest {
         assertThatThrownBy(() -> schedule.cancel(Library.Fee.class, 7))
                 .isInstanceOf(OutboxTransactionRequiredException.class);
         assertThatThrownBy(() -> outbox.advanceTime(ofDays(-1))).hasMessageContaining("backwards");
-        outbox.inTransaction(() -> {
+        assertRollsBack(() -> {
             assertThatThrownBy(() -> schedule.cancel(String.class, 7)).hasMessageContaining("not an event class");
             assertThatThrownBy(() -> schedule.cancel(Library.LateFee.class, 7)).hasMessageContaining("all subtypes");
             assertThatThrownBy(() -> cancelOverdue(null)).hasMessageContaining("is null");
@@ -296,5 +298,12 @@ class SchedulingTest {
         outbox.inTransaction(
                 () -> assertThat(schedule.cancel(Library.Fee.class, 7).inTime()).isTrue());
         assertThat(outbox.scheduled()).isEmpty();
+    }
+
+    /** A failure dooms its transaction, although the work has caught it. */
+    private void assertRollsBack(Runnable work) {
+        assertThatThrownBy(() -> outbox.inTransaction(work))
+                .isInstanceOf(RollbackException.class)
+                .hasCauseInstanceOf(OutboxCaptureException.class);
     }
 }

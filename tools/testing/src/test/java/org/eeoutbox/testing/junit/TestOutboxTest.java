@@ -71,7 +71,9 @@ class TestOutboxTest {
         billing.failures().clear();
 
         outbox.redeliver();
+        outbox.relay();
 
+        assertThat(outbox.parked()).isEmpty();
         assertThat(billing.billed()).containsExactly("tea", "postage", "tax");
         assertThat(billing.seen()).containsExactly("tea", "tea");
     }
@@ -109,11 +111,14 @@ class TestOutboxTest {
         assertThatThrownBy(outbox::relay)
                 .isInstanceOf(ConsumerFailedException.class)
                 .hasRootCauseMessage("No price");
-        assertThat(outbox.quarantined()).isEmpty();
-        assertThatThrownBy(outbox::relay).hasRootCauseMessage("No price");
+        // The first call has parked the event. Its copy gets both attempts.
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            assertThat(outbox.quarantined()).isEmpty();
+            assertThatThrownBy(outbox::relay).hasRootCauseMessage("No price");
+        }
         outbox.relay();
         assertThat(outbox.quarantined()).extracting(OutboxMessage::aggregateId).containsExactly("ann");
-        assertThat(billing.seen()).containsExactly("tea", "jam", "tea");
+        assertThat(billing.calls()).containsExactly("tea", "jam", "tea", "tea");
 
         billing.failures().clear();
         outbox.operations()
@@ -155,11 +160,10 @@ class TestOutboxTest {
 
     @Test
     void refusesCallsThatWouldTestNothing() {
-        assertThatThrownBy(() -> outbox.failChannel("order")).hasMessageContaining("[invoices, orders]");
+        assertThatThrownBy(() -> outbox.failChannel("order"))
+                .hasMessageContaining("[invoices, orders, orders@Billing, orders@billing, payments@fees]");
         assertThatThrownBy(() -> outbox.receive("invoices", "x", "{}")).hasMessageContaining("[orders, payments]");
         assertThatThrownBy(() -> outbox.committed(String.class)).hasMessageContaining("has no event type");
-        assertThatThrownBy(outbox::enableParking)
-                .hasMessageContaining("on-failure' to 'park' for one of [orders, payments]");
         assertThatThrownBy(outbox::redeliver).hasMessageContaining("Call relay() or receive() first");
         assertThatThrownBy(() -> outbox.inTransaction(outbox::relay)).hasMessageContaining("inside a transaction");
         assertThatThrownBy(() -> TestSettings.parse("outbox.shards")).hasMessageContaining("key=value");
