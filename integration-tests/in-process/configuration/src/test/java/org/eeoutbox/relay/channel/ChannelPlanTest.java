@@ -191,6 +191,7 @@ class ChannelPlanTest {
             smallrye-kafka | map group.id=mine                                | group.id                         | mine             |
             smallrye-kafka | map consumer-rebalance-listener.name=mine        | consumer-rebalance-listener.name |                  |
             smallrye-kafka | consumer concurrency=4                           | max.poll.records                 | 20               | orders.connector=outbox-kafka
+            smallrye-kafka | consumer on-failure=park                         | max.poll.records                 | 20               | orders.connector=outbox-kafka
             liberty-kafka  |                                                  | isolation.level                  | read_committed   | orders.connector=outbox-kafka
             liberty-kafka  | incoming enable.auto.commit=true                 | enable.auto.commit               | false            | =true' is ignored
             liberty-kafka  | consumer on-failure=retry                        | max.poll.interval.ms             |                  | does not poll
@@ -201,6 +202,9 @@ class ChannelPlanTest {
     void correctsAServersKafkaConnector(
             String connector, String setting, String attribute, String value, String warning) {
         Map<String, String> settings = settings("incoming", connector);
+        // A channel that parks reads ahead, of which a row of its own warns.
+        settings.put("outbox.consumer.orders.on-failure", "retry");
+        settings.put("outbox.messaging.derived-names", "true");
         Map<String, Object> map = new HashMap<>();
         if (setting != null) {
             String[] parts = setting.split("[ =]", -1);

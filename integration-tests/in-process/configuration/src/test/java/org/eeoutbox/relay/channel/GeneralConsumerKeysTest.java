@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GeneralConsumerKeysTest {
 
     private static final String PARK = "outbox.consumer.on-failure=park ";
+    private static final String GROUP = "in.orders-loopback.group.id=billing ";
     private static final String DESERIALIZED = "out.orders.connector=smallrye-kafka"
             + " in.orders-loopback.value.deserializer=org.apache.kafka.common.serialization.LongDeserializer";
 
@@ -112,7 +113,7 @@ class GeneralConsumerKeysTest {
         DESERIALIZED + " outbox.consumer.orders.on-failure=retry, RETRY"
     })
     void aFailureStrategyRanksBetweenTheChannelsKeyAndTheGeneralOne(String settings, OnFailure expected) {
-        DeploymentPlan plan = deploy(facts("orders", PARK + settings, WAR));
+        DeploymentPlan plan = deploy(facts("orders", PARK + GROUP + settings, WAR));
 
         assertThat(plan.consumers().get(0).settings().onFailure()).isEqualTo(expected);
         assertThat(logOf(plan)).noneMatch(line -> line.contains("OUTBOX-380"));
@@ -120,7 +121,7 @@ class GeneralConsumerKeysTest {
 
     @Test
     void aChannelThatCannotParkKeepsItsDefaultAndSaysSo() {
-        DeploymentPlan plan = deploy(facts("orders", PARK + DESERIALIZED, WAR));
+        DeploymentPlan plan = deploy(facts("orders", PARK + GROUP + DESERIALIZED, WAR));
 
         assertThat(plan.consumers().get(0).settings().onFailure()).isEqualTo(OnFailure.RETRY);
         assertThat(logOf(plan))

@@ -41,7 +41,7 @@ class LoopbackKeysTest {
         "out.orders.destination=jms/sales, destination, jms/sales",
         "out.orders.destination-template=sales, destination, sales",
         "MP_MESSAGING_OUTGOING_ORDERS_DESTINATION_TEMPLATE=sales, destination, sales",
-        "MP_MESSAGING_OUTGOING_ORDERS_DESTINATION_TYPE=topic, destination-type, topic",
+        "MP_MESSAGING_OUTGOING_ORDERS_DESTINATION_TYPE=topic in.orders-loopback.subscription=billing, destination-type, topic",
         "MP_MESSAGING_OUTGOING_ORDERS_PROVIDER_URL=vm://1, provider-url, vm://1",
         "all.outbox-jms.provider-url=vm://1, provider-url, vm://0",
         "in.orders-loopback.username=billing, username, billing",
@@ -84,7 +84,7 @@ class LoopbackKeysTest {
             strings = {
                 JMS + " out.orders.destination-type=topic in.orders-loopback.connector=outbox-jms",
                 JMS + " MP_MESSAGING_INCOMING_ORDERS_LOOPBACK_CONNECTOR=outbox-jms",
-                JMS + " in.orders-loopback.connector=outbox-rabbitmq",
+                JMS + " in.orders-loopback.connector=outbox-rabbitmq in.orders-loopback.queue.name=orders",
                 DEFAULT_EXCHANGE + " in.orders-loopback.connector=outbox-rabbitmq in.orders-loopback.queue.name=orders"
             })
     void aLoopbackWithItsOwnConnectorInheritsNothing(String settings) {

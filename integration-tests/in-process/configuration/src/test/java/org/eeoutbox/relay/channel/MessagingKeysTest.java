@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class MessagingKeysTest {
 
+    private static final String DERIVED_NAMES = "outbox.messaging.derived-names=true";
     private static final Set<String> OWN = Set.of("outbox-jms", "outbox-kafka", "outbox-rabbitmq");
     static final MessagingSupport WAR = MessagingSupport.of(true, true, false, OWN, Set.of());
     static final MessagingSupport BARE = MessagingSupport.of(true, false, false, OWN, Set.of());
@@ -104,7 +105,7 @@ class MessagingKeysTest {
             throws IOException {
         ownFile("", written + "=outbox-kafka");
         for (MessagingSupport support : List.of(WAR, BARE)) {
-            DeploymentFacts facts = facts(channel, written + "=outbox-kafka", support);
+            DeploymentFacts facts = withDerivedNames(channel, written + "=outbox-kafka", support);
 
             assertThat(new ChannelPlanner(facts).plan().problems())
                     .singleElement()
@@ -124,7 +125,7 @@ class MessagingKeysTest {
         "paid-orders, MP_MESSAGING_OUTGOING_PAID-ORDERS_CONNECTOR"
     })
     void aKeyThatIsRightForNoChannelFailsFromASharedSourceToo(String channel, String written) {
-        assertThat(new ChannelPlanner(facts(channel, written + "=outbox-kafka", WAR))
+        assertThat(new ChannelPlanner(withDerivedNames(channel, written + "=outbox-kafka", WAR))
                         .plan()
                         .problems())
                 .singleElement()
@@ -139,7 +140,9 @@ class MessagingKeysTest {
         String settings = profile + "out.job.connector=outbox-kafka mp.config.profile=prod";
         ownFile("", settings);
 
-        assertThat(new ChannelPlanner(facts("jobs", settings, WAR)).plan().problems())
+        assertThat(new ChannelPlanner(withDerivedNames("jobs", settings, WAR))
+                        .plan()
+                        .problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem)
                         .hasMessageContainingAll(key("out.jobs.connector"), key("out.job.enabled=false")));
@@ -159,7 +162,7 @@ class MessagingKeysTest {
         ConfigKey shared = ConfigKey.of(prefix);
         String connector = prefix + shared.spell("connector");
         String settings = connector + "=outbox-kafka " + prefix + shared.spell("security.protocol") + "=SSL";
-        DeploymentFacts facts = facts(channel, settings, WAR);
+        DeploymentFacts facts = withDerivedNames(channel, settings, WAR);
 
         assertThat(deploy(facts).channel(channel).isLocal()).isTrue();
         assertThat(PlanLog.of(() -> ignored(facts)))
@@ -169,8 +172,9 @@ class MessagingKeysTest {
         assertThat(ignored(facts)).singleElement().matches(IgnoredKey::isSevere);
 
         String strict = settings + " outbox.messaging.strict=true";
-        assertThatThrownBy(() -> ignored(facts(channel, strict, WAR))).hasMessageContaining(key(remedy));
-        assertThat(ignored(facts(channel, strict + " " + remedy + "=false", WAR)))
+        assertThatThrownBy(() -> ignored(withDerivedNames(channel, strict, WAR)))
+                .hasMessageContaining(key(remedy));
+        assertThat(ignored(withDerivedNames(channel, strict + " " + remedy + "=false", WAR)))
                 .isEmpty();
     }
 
@@ -179,12 +183,12 @@ class MessagingKeysTest {
     void aVariablesChannelWithAHyphenCanBeDisabled(String enabled) {
         String settings = "MP_MESSAGING_OUTGOING_PAID_ORDER_CONNECTOR=outbox-kafka " + enabled + "=false";
 
-        assertThat(ignored(facts("paid-orders", settings, WAR))).isEmpty();
+        assertThat(ignored(withDerivedNames("paid-orders", settings, WAR))).isEmpty();
     }
 
     @Test
     void aNodeThatDoesNotPublishOnlyWarnsOfAMisspeltConnector() {
-        assertThat(ignored(facts("orders", "outbox.relay=off out.orders.conector=outbox-kafka", WAR)))
+        assertThat(ignored(withDerivedNames("orders", "outbox.relay=off out.orders.conector=outbox-kafka", WAR)))
                 .singleElement()
                 .matches(each -> !each.isSevere());
     }
@@ -207,7 +211,7 @@ class MessagingKeysTest {
             String settings = "loop=${loop} out.orders.connector=outbox-kafka " + prefix + "connector=smallrye-kafka "
                     + prefix + "enabled=false " + prefix + "client.id=" + expression;
 
-            assertThat(ignored(facts("orders", settings, WAR))).isEmpty();
+            assertThat(ignored(withDerivedNames("orders", settings, WAR))).isEmpty();
         }
     }
 
@@ -215,7 +219,8 @@ class MessagingKeysTest {
     void anEnabledChannelMayNot() {
         String settings = "loop=${loop} out.orders.connector=outbox-kafka out.orders.client.id=${loop}";
 
-        assertThatThrownBy(() -> ignored(facts("orders", settings, WAR))).hasMessageContaining("loop");
+        assertThatThrownBy(() -> ignored(withDerivedNames("orders", settings, WAR)))
+                .hasMessageContaining("loop");
     }
 
     @ParameterizedTest
@@ -232,8 +237,10 @@ class MessagingKeysTest {
             enter(jar);
         }
 
-        assertThat(ignored(facts("orders", "out.orders.topic=t", WAR))).isEmpty();
-        assertThat(ignored(facts("invoices", "out.invoices.topic=t", WAR))).hasSize(1);
+        assertThat(ignored(withDerivedNames("orders", "out.orders.topic=t", WAR)))
+                .isEmpty();
+        assertThat(ignored(withDerivedNames("invoices", "out.invoices.topic=t", WAR)))
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -243,7 +250,7 @@ class MessagingKeysTest {
     void smallRyesOwnKeySelectsTheProfileToo(String profile) {
         String variables = profile + " _PROD_MP_MESSAGING_OUTGOING_PAID_ORDERS_CONNECTOR=outbox-kafka"
                 + " _PROD_MP_MESSAGING_OUTGOING_PAID_ORDERS_DESTINATION_TEMPLATE=e.{aggregateType}";
-        DeploymentFacts facts = facts("paid-orders", variables, WAR);
+        DeploymentFacts facts = withDerivedNames("paid-orders", variables, WAR);
 
         assertThat(deploy(facts).brokers()).hasSize(1);
         assertThat(ignored(facts)).isEmpty();
@@ -253,7 +260,8 @@ class MessagingKeysTest {
     void aVariableMayHaveTheExactNameOfAKeyInCamelCase() {
         DeploymentFacts facts = layered(
                 "paidOrders",
-                "out.paidOrders.connector=outbox-kafka out.paidOrders.topic=t outbox.consumer.paidOrders.timeout=1min",
+                "out.paidOrders.connector=outbox-kafka out.paidOrders.topic=t outbox.consumer.paidOrders.timeout=1min"
+                        + " in.paidOrders-loopback.group.id=g",
                 "outbox.messaging.strict=true");
 
         assertThat(deploy(facts).brokers()).hasSize(1);
@@ -273,8 +281,13 @@ class MessagingKeysTest {
 
     @Test
     void aVariableWithAHyphenIsFineWhereTheServerReadsIt() {
-        Map<String, String> variables =
-                Map.of("OUTBOX_CHANNELS", "paid-orders", "MP_MESSAGING_OUTGOING_PAID-ORDERS_CONNECTOR", "outbox-kafka");
+        Map<String, String> variables = Map.of(
+                "OUTBOX_CHANNELS",
+                "paid-orders",
+                "MP_MESSAGING_OUTGOING_PAID-ORDERS_CONNECTOR",
+                "outbox-kafka",
+                "OUTBOX_MESSAGING_DERIVED_NAMES",
+                "true");
         Config config = new SmallRyeConfigBuilder()
                 .withSources(new EnvConfigSource(variables, 300))
                 .build();
@@ -298,7 +311,7 @@ class MessagingKeysTest {
 
     @Test
     void aWorkingIncomingConnectorIsNotTakenForAMisspeltOne() {
-        assertThat(new ChannelPlanner(facts("orders", "in.orders.connector=outbox-kafka", WAR))
+        assertThat(new ChannelPlanner(withDerivedNames("orders", "in.orders.connector=outbox-kafka", WAR))
                         .plan()
                         .problems())
                 .singleElement()
@@ -339,12 +352,16 @@ class MessagingKeysTest {
         String settings = "out.orders.connector=" + connector + " " + written + "=s3cret"
                 + (connector.matches(".*(jms|amqp)") ? " in.orders-loopback.connector=" + connector : "");
 
-        assertThat(ignored(facts("orders", settings, WAR))).singleElement().satisfies(ignored -> {
-            assertThat(ignored.key()).isEqualTo(key(written));
-            assertThat(ignored.kind()).isEqualTo(kind);
-            assertThat(ignored.message()).contains("'" + key(closest) + "'").doesNotContain("s3cret");
-        });
-        assertThatThrownBy(() -> ignored(facts("orders", settings + " outbox.messaging.strict=true", WAR)))
+        assertThat(ignored(withDerivedNames("orders", settings, WAR)))
+                .singleElement()
+                .satisfies(ignored -> {
+                    assertThat(ignored.key()).isEqualTo(key(written));
+                    assertThat(ignored.kind()).isEqualTo(kind);
+                    assertThat(ignored.message())
+                            .contains("'" + key(closest) + "'")
+                            .doesNotContain("s3cret");
+                });
+        assertThatThrownBy(() -> ignored(withDerivedNames("orders", settings + " outbox.messaging.strict=true", WAR)))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContainingAll(key(written), key(closest), "outbox.messaging.strict");
     }
@@ -367,10 +384,12 @@ class MessagingKeysTest {
     void theseDeployWithAWarning(String channel, String settings, String advice) {
         String last = settings.substring(settings.lastIndexOf(' ') + 1, settings.lastIndexOf('='));
 
-        assertThat(ignored(facts(channel, settings, WAR))).singleElement().satisfies(ignored -> {
-            assertThat(ignored.key()).isEqualTo(key(last));
-            assertThat(ignored.advice()).contains(advice);
-        });
+        assertThat(ignored(withDerivedNames(channel, settings, WAR)))
+                .singleElement()
+                .satisfies(ignored -> {
+                    assertThat(ignored.key()).isEqualTo(key(last));
+                    assertThat(ignored.advice()).contains(advice);
+                });
     }
 
     @ParameterizedTest
@@ -416,7 +435,7 @@ class MessagingKeysTest {
                 "outbox.relay=off out.orders.connector=outbox-kafka out.orders.topic=t"
             })
     void whatItsAuthorMeantDeploysWithoutAWarningEvenIfStrict(String settings) {
-        assertThat(ignored(facts("orders", settings + " outbox.messaging.strict=true", WAR)))
+        assertThat(ignored(withDerivedNames("orders", settings + " outbox.messaging.strict=true", WAR)))
                 .isEmpty();
     }
 
@@ -441,7 +460,7 @@ class MessagingKeysTest {
 
     @Test
     void anUnusedIncomingConnectorDoesNot() {
-        assertThat(ignored(facts("orders", "in.mail.connector=outbox-kafka", WAR)))
+        assertThat(ignored(withDerivedNames("orders", "in.mail.connector=outbox-kafka", WAR)))
                 .singleElement()
                 .satisfies(ignored -> assertThat(ignored.advice()).doesNotContain("outbox.channels"));
     }
@@ -454,7 +473,7 @@ class MessagingKeysTest {
 
     @Test
     void theTestKitDoesNotMissTheBeansThatATestLeavesOut() {
-        DeploymentFacts facts = facts("orders", "out.invoices.connector=outbox-kafka", MessagingSupport.KIT);
+        DeploymentFacts facts = withDerivedNames("orders", "out.invoices.connector=outbox-kafka", MessagingSupport.KIT);
 
         assertThat(new KeyChecks(facts).report(deploy(facts), false)).isEmpty();
     }
@@ -469,7 +488,7 @@ class MessagingKeysTest {
                         + " MP_MESSAGING_INCOMING_SHOP_ORDERS_LOOPBACK_GROUP_ID=g"
             })
     void aNameWithADotWorksWithAndWithoutQuotes(String settings) {
-        DeploymentFacts facts = facts("shop.orders", settings, BARE);
+        DeploymentFacts facts = withDerivedNames("shop.orders", settings, BARE);
         DeploymentPlan plan = deploy(facts);
 
         List<ChannelProperties> channels =
@@ -493,7 +512,7 @@ class MessagingKeysTest {
                 + " out.shop.orders.connector=outbox-kafka"
     })
     void aGroupThatWasIgnoredStaysIgnored(String channel, String settings) {
-        DeploymentFacts facts = facts(channel, settings, BARE);
+        DeploymentFacts facts = withDerivedNames(channel, settings, BARE);
 
         assertThat(deploy(facts).subscriptions().get(channel).properties().value("group.id"))
                 .hasValueSatisfying(group -> assertThat(group).endsWith("." + channel));
@@ -504,7 +523,7 @@ class MessagingKeysTest {
     @ValueSource(strings = {"Outbox-Kafka", "OUTBOX_KAFKA", "outboxKafka"})
     void aConnectorsNameIgnoresCaseAndPunctuation(String name) {
         for (MessagingSupport support : List.of(WAR, BARE)) {
-            DeploymentFacts facts = facts(
+            DeploymentFacts facts = withDerivedNames(
                     "orders",
                     "out.orders.connector=" + name + " all." + name + ".security.protocol=SSL all.outbox-kafka.topic=t",
                     support);
@@ -577,6 +596,11 @@ class MessagingKeysTest {
         assertThat(early.problems()).isEmpty();
         return planner.refine(
                 early, new DeploymentFacts.Late(name -> Map.of(), true, channel -> Set.of("billing"), warning -> {}));
+    }
+
+    /** Derives the groups' names, so that a case has no key for its loopback channel unless it is about one. */
+    private static DeploymentFacts withDerivedNames(String channel, String settings, MessagingSupport support) {
+        return facts(channel, DERIVED_NAMES + " " + settings, support);
     }
 
     static DeploymentFacts facts(String channel, String settings, MessagingSupport support) {

@@ -71,6 +71,8 @@ class SharedEventClassTest {
                 Map.of(
                         CONNECTOR,
                         "outbox-kafka",
+                        "mp.messaging.incoming.payments.group.id",
+                        "ledger",
                         "mp.messaging.connector.outbox-kafka.bootstrap.servers",
                         "localhost:9092"));
 

@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.singleton.slow-after=1h",
             "outbox.consumer.crowded.batch-size=50",
             "outbox.consumer.crowded.slow-after=1h",
+            "outbox.consumer.crowded.timeout=1d",
             "outbox.consumer.crowded.spare-threads=0"
         })
 @Tag("smoke")

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
             "outbox.attempts.max=2",
             "outbox.attempts.min-delay=1h",
             "outbox.consumer.slow-after=1d",
-            "outbox.consumer.timeout=off"
+            "outbox.consumer.timeout=off",
+            "outbox.consumer.returns.concurrency=4"
         })
 @Tag("smoke")
 class ConsumerOutageTest extends SickConsumerCase {
@@ -187,6 +188,7 @@ class ConsumerOutageTest extends SickConsumerCase {
         assertThat(log("OUTBOX-375")).isEmpty();
     }
 
+    /** Only calls that run beside the last one can open the breaker meanwhile. */
     @Test
     void aCallThatWasToldItIsTheLastQuarantinesAlthoughTheBreakerOpensMeanwhile() {
         SickConsumers.service = (event, metadata) -> {
@@ -197,10 +199,10 @@ class ConsumerOutageTest extends SickConsumerCase {
             throw new ConnectException("Connection refused");
         };
         nodes.start();
-        fire("orders", List.of("early"), 1);
+        fire("returns", List.of("early"), 1);
         passTimeUntil(Duration.ofSeconds(1), answer::hasQueuedThreads);
         List<String> others = aggregates("a", 8);
-        fire("orders", others, 1);
+        fire("returns", others, 1);
         eventually().until(() -> log("OUTBOX-375").size() == 1);
 
         answer.release();

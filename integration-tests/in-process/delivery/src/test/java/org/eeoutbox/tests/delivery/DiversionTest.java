@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.consumer.slow-after=5min",
             "outbox.consumer.returns.batch-size=10",
             "outbox.consumer.refunds@billing.park-slower-than=1s",
-            "outbox.consumer.orders.concurrency=2"
+            "outbox.consumer.orders.concurrency=2",
+            "outbox.consumer.orders.circuit-breaker=false"
         })
 @Tag("smoke")
 class DiversionTest extends SickConsumerCase {

@@ -1,6 +1,7 @@
 package org.eeoutbox.tests.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -16,6 +17,7 @@ import org.eeoutbox.ConsumedEvent;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxOrderException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.relay.delivery.park.ParkedCopy;
@@ -70,7 +72,9 @@ public class HoldTest {
             park(copy(channel, Records.paid("a", 4)));
         }
 
-        receive(Records.paid("a", 2));
+        assertThatThrownBy(() -> receive(Records.paid("a", 2)))
+                .hasMessageContaining("consumer 'strict'")
+                .hasRootCauseInstanceOf(OutboxOrderException.class);
         receive(changed(Records.paid("a", 3), Map.of(), "previoussequence"));
 
         assertThat(Effects.all()).isEmpty();

@@ -22,6 +22,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.testing.junit.BrokerInput;
 import org.eeoutbox.testing.junit.OutboxTest;
+import org.eeoutbox.testing.junit.TestOutbox;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -277,12 +278,13 @@ public class InheritedNameTest {
     }
 
     @Test
-    void anEventThatOnlyTheOtherBeanHasGotIsStillMissing() {
+    void anEventThatOnlyTheOtherBeanHasGotIsStillMissing(TestOutbox outbox) {
         deliver("search", paid(1), paid(2), paid(3));
         deliver("reports", paid(1));
 
         assertThatThrownBy(() -> deliver("reports", paid(3))).hasStackTraceContaining("before its predecessor");
         deliver("reports", paid(2), paid(3));
+        outbox.relay();
         assertThat(Effects.all()).endsWith("reports a1", "reports a2", "reports a3");
     }
 

@@ -42,10 +42,11 @@ import org.junit.jupiter.params.provider.ValueSource;
             "outbox.attempts.max=3",
             "outbox.attempts.min-delay=1h",
             "outbox.consumer.jobs.slow-after=100ms",
+            "outbox.consumer.jobs.circuit-breaker=false",
             "outbox.consumer.timed.timeout=300ms",
             "outbox.channels=single",
             "outbox.consumer.single.timeout=1h",
-            "outbox.consumer.single.concurrency=1",
+            "outbox.consumer.single.on-failure=retry",
             "outbox.consumer.single.spare-threads=0"
         })
 @Tag("smoke")
@@ -181,14 +182,17 @@ public class LocalIsolationTest {
         fire("slow", 30, "successor");
         List<Nodes.Node> both = List.of(nodes.start(), nodes.start());
 
-        // Each node has two threads and eight spare ones.
-        eventually().untilAsserted(() -> assertThat(errors("running")).hasSize(20));
+        // Each node has one thread and eight spare ones.
+        eventually()
+                .until(() ->
+                        both.stream().allMatch(node -> node.engine.slowCalls().size() == 9));
+        eventually().untilAsserted(() -> assertThat(errors("running")).hasSize(18));
         List<String> due = Effects.strings("SELECT MAX(available_at) FROM outbox_waiting");
         eventually()
                 .untilAsserted(() -> assertThat(Effects.strings("SELECT MIN(available_at) FROM outbox_waiting")
                                 .get(0))
                         .isGreaterThan(due.get(0)));
-        assertThat(both).allSatisfy(node -> assertThat(node.engine.slowCalls()).hasSize(10));
+        assertThat(both).allSatisfy(node -> assertThat(node.engine.slowCalls()).hasSize(9));
         gate.release(1000);
 
         eventually().until(() -> outbox.pending().isEmpty());

@@ -129,12 +129,13 @@ class ParkedRetriesTest {
 
     @Test
     void theKitParksBothOutcomes() {
-
         fail("mailed tax", 1, new RetryAfterException("Busy.", HOUR));
         fail("billed tax", 1, new PermanentFailureException("No rate."));
 
-        outbox.receive("payments", new Paid("tax"));
-        assertThatThrownBy(outbox::relay).hasCauseInstanceOf(PermanentFailureException.class);
+        assertThatThrownBy(() -> outbox.receive("payments", new Paid("tax")))
+                .hasCauseInstanceOf(PermanentFailureException.class)
+                .hasStackTraceContaining("Busy.");
+        outbox.relay();
 
         assertThat(Effects.all()).containsExactly("mailed tax");
         assertThat(rows("outbox_quarantine")).containsExactly("payments@billing 1 PermanentFailureException");

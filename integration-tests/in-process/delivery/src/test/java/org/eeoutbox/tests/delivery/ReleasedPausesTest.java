@@ -32,10 +32,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Today's node obeys the pauses that fa31292d stored, and retries the events on which its consumers failed; see
- * compatibility/data. An effect reads "consumer aggregate number".
+ * compatibility/data. The pause on "accounts" holds back its channel, which does not park. An effect reads "consumer aggregate
+ * number".
  */
 @NullMarked
-@OutboxTest(beans = ReleasedPausesTest.App.class, config = "outbox.shards=8")
+@OutboxTest(
+        beans = ReleasedPausesTest.App.class,
+        config = {"outbox.shards=8", "outbox.consumer.accounts.on-failure=retry"})
 @Tag("smoke")
 @Tag("guard")
 public class ReleasedPausesTest {

@@ -22,13 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
         config = {
             SickConsumers.CHANNELS,
             "outbox.attempts.min-delay=1h",
-            "outbox.consumer.concurrency=1",
             "outbox.consumer.spare-threads=2",
             "outbox.consumer.slow-after=5min",
-            "outbox.consumer.orders.on-failure=park",
-            "outbox.consumer.orders.circuit-breaker=true",
+            "outbox.consumer.timeout=off",
             "outbox.consumer.orders.timeout=60min",
-            "outbox.consumer.returns.on-failure=park"
+            "outbox.consumer.returns.circuit-breaker=false",
+            "outbox.consumer.refunds.on-failure=retry"
         })
 class StoppedConsumerTest extends SickConsumerCase {
 

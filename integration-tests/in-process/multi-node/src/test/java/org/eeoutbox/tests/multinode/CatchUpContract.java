@@ -129,6 +129,8 @@ abstract class CatchUpContract extends Releases {
     }
 
     private String commandAfterRelease(Class<?>[] before, Class<?>[] after, List<?> events) {
+        // With parking, the old node would keep the events for the new one's consumers, which would miss none.
+        settings.put("outbox.consumer.orders.on-failure", "retry");
         Release old = deploy(before);
         Release next = deployIdle(after);
         next.fire(events);

@@ -126,7 +126,8 @@ class FormerNameIT extends Releases {
         Link link = new Link();
         link.setCut(true);
         link.enter();
-        Release late = deployIdle(Placed.class, Inherited.Invoices.class);
+        Release late = deployIdle(link, Placed.class, Inherited.Invoices.class);
+        link.setCut(false);
 
         late.fire(List.of(new Placed("a")));
         late.node().startHeartbeats();

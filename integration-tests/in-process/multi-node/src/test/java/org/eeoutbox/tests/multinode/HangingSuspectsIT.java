@@ -92,8 +92,11 @@ class HangingSuspectsIT {
 
                 mended.complete(null);
                 node.advance(Duration.ofMinutes(1));
-                Deployed.eventually(() ->
-                        database.strings("SELECT id FROM outbox_published").size() == 4);
+                Deployed.eventually(
+                        () -> database.strings("SELECT id FROM outbox_event UNION SELECT id FROM outbox_waiting")
+                                .isEmpty());
+                assertThat(database.strings("SELECT id FROM outbox_published WHERE channel NOT LIKE '%@%'"))
+                        .hasSize(4);
                 assertThat(database.strings("SELECT name FROM effect"))
                         .hasSize(7)
                         .doesNotHaveDuplicates();

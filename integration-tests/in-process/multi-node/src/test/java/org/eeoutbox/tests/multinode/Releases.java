@@ -217,13 +217,16 @@ abstract class Releases {
 
     /** Without heartbeats the node delivers nothing, so that the test decides which node gets an event. */
     Release deployIdle(Class<?>... beans) {
+        return deployIdle(new Link(), beans);
+    }
+
+    Release deployIdle(Link link, Class<?>... beans) {
         List<Class<?>> all = new ArrayList<>(List.of(Shop.Orders.class, Shop.Emitters.class, Metrics.class));
         all.addAll(List.of(beans));
         Application application = new Application(database.nodes, Map.copyOf(settings), all);
         boolean subscribes = settings.containsValue(KAFKA)
                 && settings.keySet().stream().anyMatch(key -> key.startsWith("mp.messaging.incoming."));
-        Release release =
-                new Release(application, new Node(application, database.nodes.source(), subscribes, new Link()));
+        Release release = new Release(application, new Node(application, database.nodes.source(), subscribes, link));
         running.add(release);
         return release;
     }
