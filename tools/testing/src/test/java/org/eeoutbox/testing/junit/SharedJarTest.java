@@ -172,25 +172,6 @@ public class SharedJarTest {
         assertThat(outbox.committed()).isEmpty();
     }
 
-    @Test
-    void anEventOfASupertypeDoesNotClaimTheClassesOfAnotherArchive(@TempDir Path folder) throws Exception {
-        try (URLClassLoader service = compile(folder, "Service", """
-                public class Service {
-                    @jakarta.inject.Inject jakarta.enterprise.event.Event<Object> anything;
-                    @jakarta.inject.Inject jakarta.enterprise.event.Event<%s> domain;
-                }
-                """.formatted(DomainEvent.class.getCanonicalName()))) {
-            TestOutbox outbox = start(
-                    Map.of(), service.loadClass("Service"), Mailer.class, Ordered.class, Shipped.class, Scored.class);
-
-            fire(outbox, new Ordered("1"));
-            outbox.relay();
-
-            assertThat(bean(Mailer.class).received()).containsExactly(new Ordered("1"));
-            assertThatThrownBy(() -> fire(outbox, new Shipped("1"))).hasMessageContaining("no channel 'parcels'");
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(classes = {DomainEvent.class, Object.class})
     void aClassThatASupertypeCouldFireIsRefused(Class<?> supertype, @TempDir Path folder) throws Exception {

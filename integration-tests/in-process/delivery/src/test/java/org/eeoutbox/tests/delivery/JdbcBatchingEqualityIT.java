@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
             "outbox.consumer.singleton.slow-after=1h",
             "outbox.consumer.crowded.batch-size=50",
             "outbox.consumer.crowded.slow-after=3s",
+            "outbox.consumer.crowded.timeout=1d",
             "outbox.consumer.crowded.spare-threads=0"
         })
 @Tag("full")

@@ -341,7 +341,8 @@ class VerdictsTest {
         nodes.start();
 
         eventually()
-                .until(() -> !Effects.strings("SELECT id FROM outbox_quarantine UNION SELECT id FROM outbox_published")
+                .until(() -> !Effects.strings(
+                                "SELECT id FROM outbox_quarantine UNION SELECT id FROM outbox_published WHERE channel LIKE '%@%'")
                         .isEmpty());
         assertThat(Effects.all()).containsExactly("refunded");
         assertThat(awaitQuarantine()).containsExactly("3 SQLException");
