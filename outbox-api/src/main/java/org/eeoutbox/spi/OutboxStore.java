@@ -151,7 +151,7 @@ public interface OutboxStore {
      * How much one claim may take.
      *
      * @param rows the most events
-     * @param bytes stop after the event that reaches this sum of payload bytes
+     * @param bytes stop after the event that reaches this sum of the bytes of payloads and headers
      * @param maxHold the longest that the lock may be held
      */
     record Limits(int rows, long bytes, Duration maxHold) {}

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -101,7 +102,7 @@ final class Batch {
             lastPosition = events.get(readEvents - 1).event().position();
         }
         for (Claimed claimed : events) {
-            readBytes += claimed.event().message().payloadSize();
+            readBytes += EventBytes.of(claimed.event());
             Chain chain = Chain.of(claimed);
             if (busy.test(claimed)) {
                 skipped++;
@@ -142,9 +143,9 @@ final class Batch {
         }
         if (previous == SendState.QUEUED) {
             sends.add(send);
-            bytesInFlight += send.event.message().payloadSize();
+            bytesInFlight += send.bytes;
         } else if (!next.isInFlight()) {
-            bytesInFlight -= send.event.message().payloadSize();
+            bytesInFlight -= send.bytes;
         }
     }
 

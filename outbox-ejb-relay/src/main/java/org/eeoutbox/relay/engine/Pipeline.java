@@ -26,10 +26,10 @@ final class Pipeline {
      */
     static void unroll(Send head, long maxBytes, List<Send> into) {
         Send last = head;
-        long bytes = head.event.message().payloadSize();
-        while (last.successor != null && bytes + last.successor.event.message().payloadSize() <= maxBytes) {
+        long bytes = head.bytes;
+        while (last.successor != null && bytes + last.successor.bytes <= maxBytes) {
             last = last.successor;
-            bytes += last.event.message().payloadSize();
+            bytes += last.bytes;
         }
         into.add(head);
         if (last.equals(head)) {

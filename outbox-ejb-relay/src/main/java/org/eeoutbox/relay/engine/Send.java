@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxEvent;
+import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 
 /**
@@ -23,6 +24,7 @@ final class Send implements Consumer<SendResult> {
 
     final Claimed claimed;
     final OutboxEvent event;
+    final long bytes;
     final Batch batch;
 
     /** The next event of the same aggregate, sent after this one is confirmed. */
@@ -54,6 +56,7 @@ final class Send implements Consumer<SendResult> {
     Send(Claimed claimed, Batch batch, Mailbox mailbox, LongSupplier clock) {
         this.claimed = claimed;
         this.event = claimed.event();
+        this.bytes = EventBytes.of(event);
         this.batch = batch;
         this.mailbox = mailbox;
         this.clock = clock;

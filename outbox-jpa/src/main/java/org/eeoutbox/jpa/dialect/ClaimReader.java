@@ -20,6 +20,9 @@ public class ClaimReader {
     /** The shard of scheduled events, which no relay claims. */
     public static final int SCHEDULED = -1;
 
+    /** An expression for the bytes that a row takes of a claim's limit. */
+    public static final String BYTES = "(COALESCE(OCTET_LENGTH(payload), 0) + COALESCE(OCTET_LENGTH(headers), 0))";
+
     /** The range of {@link #anyRow} for shard {@code s}. */
     public static final String OF_SHARD = "x.channel = s.channel AND x.shard = s.shard";
 
@@ -66,7 +69,7 @@ public class ClaimReader {
         }
 
         public String bytesBefore(String bytes) {
-            return "SUM(COALESCE(" + bytes + ", 0)) OVER (ORDER BY " + order
+            return "SUM(" + bytes + ") OVER (ORDER BY " + order
                     + " ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before";
         }
     }
@@ -195,7 +198,7 @@ public class ClaimReader {
     /** The query of a claim; parameters: channel, shard, those of the source's condition, rows, bytes. */
     public String query(Source source) {
         return "SELECT " + EventColumns.ALL + ", " + source.extra() + " FROM (SELECT f.*, "
-                + source.bytesBefore("OCTET_LENGTH(payload)") + " FROM (SELECT * FROM " + source.table()
+                + source.bytesBefore(BYTES) + " FROM (SELECT * FROM " + source.table()
                 + source.firstRows() + ") f) e WHERE bytes_before IS NULL OR bytes_before < ? ORDER BY "
                 + source.order();
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.spi.PublishedArchive;
@@ -41,7 +42,7 @@ record Archiving(Application application, RetentionRules rules, BooleanSupplier 
             }
             Published published = History.read(sql.syntax(), row);
             some.add(published);
-            if (bytes.addAndGet(published.event().message().payloadSize()) >= MAX_BYTES || some.size() == MAX_ROWS) {
+            if (bytes.addAndGet(EventBytes.of(published.event())) >= MAX_BYTES || some.size() == MAX_ROWS) {
                 pass(some);
                 some.clear();
                 bytes.set(0);

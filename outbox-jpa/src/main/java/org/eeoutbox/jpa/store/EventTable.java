@@ -54,7 +54,8 @@ public final class EventTable {
             boolean ahead,
             UUID after,
             Diagnosis diagnosis,
-            ClaimedQueues queues)
+            ClaimedQueues queues,
+            long bytes)
             implements Claimed, ClaimedQueues {
 
         /** It has to wait for another event of its aggregate. */
@@ -139,7 +140,8 @@ public final class EventTable {
                     ahead,
                     after,
                     diagnosis,
-                    queues);
+                    queues,
+                    bytes);
         }
 
         @Override
@@ -173,7 +175,8 @@ public final class EventTable {
                     ahead,
                     after,
                     diagnosis,
-                    queues);
+                    queues,
+                    bytes);
         }
 
         @Override
@@ -195,10 +198,6 @@ public final class EventTable {
         /** A copy that is sent once more stands in nobody's way. */
         public boolean isOrdered() {
             return event.sequence().isPresent() && !isReplay();
-        }
-
-        public long bytes() {
-            return event.message().payloadSize();
         }
     }
 

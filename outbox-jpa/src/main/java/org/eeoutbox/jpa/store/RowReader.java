@@ -1,5 +1,6 @@
 package org.eeoutbox.jpa.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.ResultSet;
@@ -56,6 +57,8 @@ public final class RowReader implements Sql.Mapper<Row> {
 
         RowFault fault = null;
         OutboxMessage message;
+        String headers = row.getString(at.content.headers);
+        byte[] payload = row.getBytes(at.content.payload);
         int format = row.getInt(at.format);
         if (format > EventTable.FORMAT && !isRequest(format)) {
             message = placeholder(aggregate, sequence.isPresent());
@@ -66,7 +69,7 @@ public final class RowReader implements Sql.Mapper<Row> {
                 if (availableAt != null && Waiting.DELAYED.equals(reason) && sequence.isEmpty()) {
                     builder.availableAt(availableAt.isBefore(Instant.EPOCH) ? Instant.EPOCH : availableAt);
                 }
-                message = message(row, at.content, builder);
+                message = message(row, at.content, builder, headers, payload);
             } catch (OutboxException | IllegalArgumentException e) {
                 message = placeholder(aggregate, sequence.isPresent());
                 fault = new RowFault(false, String.valueOf(e.getMessage()));
@@ -93,7 +96,8 @@ public final class RowReader implements Sql.Mapper<Row> {
                 false,
                 null,
                 Diagnosis.NONE,
-                null);
+                null,
+                (payload == null ? 0L : payload.length) + (headers == null ? 0 : headers.getBytes(UTF_8).length));
     }
 
     private boolean isRequest(int format) {
@@ -102,17 +106,28 @@ public final class RowReader implements Sql.Mapper<Row> {
     }
 
     static OutboxMessage message(ResultSet row, String channel, boolean ordered) throws SQLException {
-        return message(row, new ContentColumns(row), builder(BlockedAggregates.Key.of(row), channel, ordered));
+        ContentColumns at = new ContentColumns(row);
+        return message(
+                row,
+                at,
+                builder(BlockedAggregates.Key.of(row), channel, ordered),
+                row.getString(at.headers),
+                row.getBytes(at.payload));
     }
 
-    private static OutboxMessage message(ResultSet row, ContentColumns at, OutboxMessage.Builder message)
+    private static OutboxMessage message(
+            ResultSet row,
+            ContentColumns at,
+            OutboxMessage.Builder message,
+            @Nullable String headers,
+            byte @Nullable [] payload)
             throws SQLException {
         message.type(row.getString(at.type)).version(row.getInt(at.version)).contentType(row.getString(at.contentType));
-        String headers = row.getString(at.headers);
+
         if (headers != null) {
             Headers.fromColumn(headers).forEach(message::header);
         }
-        SharedPayload.set(message, row.getBytes(at.payload));
+        SharedPayload.set(message, payload);
         return message.build();
     }
 

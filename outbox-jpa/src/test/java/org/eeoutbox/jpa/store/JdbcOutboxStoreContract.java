@@ -107,6 +107,23 @@ abstract class JdbcOutboxStoreContract extends OutboxStoreContract implements Ba
         }
     }
 
+    @Test
+    void headersCountTowardsAClaimsBytes() throws SQLException {
+        for (int i = 1; i <= 10; i++) {
+            put(SHARD, "a", i, "x");
+        }
+        execute("UPDATE outbox_event SET headers = '{\"trace\":\"" + "h".repeat(60_000) + "\"}'");
+
+        try (Claim claim = store.claim(SHARD, new OutboxStore.Limits(100, 150_000, Duration.ofSeconds(30)))
+                .orElseThrow()) {
+            assertThat(claim.events())
+                    .hasSize(3)
+                    .allMatch(each ->
+                            each.event().message().headers().get("trace").length() == 60_000);
+            assertThat(claim.more()).isTrue();
+        }
+    }
+
     @Override
     protected void corrupt(String payload) {
         change("UPDATE outbox_event SET headers = '[1' WHERE payload = ?", payload);

@@ -23,22 +23,22 @@ class ChannelNodesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-                    the same release        | bill:a        | bill:a                | ''        | ''   | bill
-                    a new consumer          | bill:a        | bill:a mail:a         | mail      | ''   | bill mail
-                    on two nodes            | bill:b        | mail:a; mail:a bill:b | mail      | ''   | bill mail
-                    of any type             | bill:a        | bill:a mail:          | mail      | ''   | bill mail
-                    of another type         | bill:a        | bill:a mail:b         | ''        | mail | bill mail
-                    of this subtype         | bill:a        | bill:a mail:a/X       | mail      | ''   | bill mail
-                    of another subtype      | bill:a        | bill:a mail:a/Y       | ''        | mail | bill mail
-                    a further method        | bill:b        | bill:a,b              | bill      | ''   | bill
-            a replacement           | bill:a        | pay:a                 | pay       | ''   | bill pay
-            a moved method          | bill:a,b:M    | bill:b pay:a:M        | ''        | ''   | bill pay
-            a rename                | bill:a:M      | pay:a:M mail:a        | mail      | ''   | bill mail pay
-            two for one             | bill:a        | pay:a mail:a          | pay mail  | ''   | bill mail pay
-            a rename between others | log:b         | pay:a:M; bill:a:M     | pay       | ''   | bill pay
-            two other nodes         | log:b         | pay:a; bill:a         | pay bill  | ''   | bill pay
-            both names on one node  | log:b         | pay:a:M; bill:a:M pay:a:M | pay bill | '' | bill pay
-                    an unrelated removal    | bill:a log:b  | bill:a mail:a         | mail      | ''   | bill mail
+                    the same release        | bill:a       | bill:a                    | ''       | ''   | bill
+                    a new consumer          | bill:a       | bill:a mail:a             | mail     | ''   | bill mail
+                    on two nodes            | bill:b       | mail:a; mail:a bill:b     | mail     | ''   | bill mail
+                    of any type             | bill:a       | bill:a mail:              | mail     | ''   | bill mail
+                    of another type         | bill:a       | bill:a mail:b             | ''       | mail | bill mail
+                    of this subtype         | bill:a       | bill:a mail:a/X           | mail     | ''   | bill mail
+                    of another subtype      | bill:a       | bill:a mail:a/Y           | ''       | mail | bill mail
+                    a further method        | bill:b       | bill:a,b                  | bill     | ''   | bill
+                    a replacement           | bill:a       | pay:a                     | pay      | ''   | bill pay
+                    a moved method          | bill:a,b:M   | bill:b pay:a:M            | ''       | ''   | bill pay
+                    a rename                | bill:a:M     | pay:a:M mail:a            | mail     | ''   | bill mail pay
+                    two for one             | bill:a       | pay:a mail:a              | pay mail | ''   | bill mail pay
+                    a rename between others | log:b        | pay:a:M; bill:a:M         | pay      | ''   | bill pay
+                    two other nodes         | log:b        | pay:a; bill:a             | pay bill | ''   | bill pay
+                    both names on one node  | log:b        | pay:a:M; bill:a:M pay:a:M | pay bill | ''   | bill pay
+                    an unrelated removal    | bill:a log:b | bill:a mail:a             | mail     | ''   | bill mail
                     """)
     void decides(
             String situation, String own, String others, String toProcess, String toKeepSequence, String satisfied) {

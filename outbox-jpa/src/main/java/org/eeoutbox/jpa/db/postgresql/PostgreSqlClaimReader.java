@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.JointReader;
@@ -212,7 +213,7 @@ final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
             }
         }
         List<T> found = sql.list(mapper, eventsFrom(shard, from, rows, bytes, columns));
-        if (found.stream().anyMatch(row -> row.event().message().payloadSize() > share)) {
+        if (found.stream().anyMatch(row -> EventBytes.of(row.event()) > share)) {
             withLargeRows.add(shard);
         } else {
             withLargeRows.remove(shard);

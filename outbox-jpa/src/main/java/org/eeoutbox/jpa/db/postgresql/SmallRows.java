@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.ClaimReader.Source;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -18,20 +20,22 @@ import org.eeoutbox.spi.ShardId;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Reads a claim without the running sum of its bytes, for which PostgreSQL copies every row. That works while no payload
+ * Reads a claim without the running sum of its bytes, for which PostgreSQL copies every row. That works while no row
  * exceeds an equal share of the claim's bytes; larger ones are not sent, so memory stays bounded.
  */
 @NullMarked
 final class SmallRows {
 
-    private static final String SMALL_PAYLOAD = "CASE WHEN OCTET_LENGTH(payload) <= ? THEN payload END AS payload";
+    private static final Set<String> CONTENT = Set.of("headers", "payload");
 
     private static final String SELECT = "SELECT "
             + EventColumns.NAMES.stream()
                     .filter(column -> !column.equals("channel") && !column.equals("shard"))
-                    .map(column -> column.equals("payload") ? SMALL_PAYLOAD : column)
+                    .map(column -> CONTENT.contains(column)
+                            ? "CASE WHEN " + ClaimReader.BYTES + " <= ? THEN " + column + " END AS " + column
+                            : column)
                     .collect(Collectors.joining(", "))
-            + ", " + Source.EVENTS.extra() + ", OCTET_LENGTH(payload) AS bytes";
+            + ", " + Source.EVENTS.extra() + ", " + ClaimReader.BYTES + " AS bytes";
 
     private static final String OF_SEVERAL_SHARDS = "SELECT f.*, n.number"
             + " FROM unnest(CAST(? AS integer[]), CAST(? AS bigint[])) n (number, low), LATERAL (" + SELECT
@@ -39,7 +43,7 @@ final class SmallRows {
 
     private SmallRows() {}
 
-    /** The first rows from a position on; empty if a payload has more than {@code share} bytes. */
+    /** The first rows from a position on; empty if one has more than {@code share} bytes. */
     static <T> Optional<List<T>> read(
             Sql sql, ShardId shard, long from, int rows, long share, Fragment columns, Sql.Mapper<T> mapper)
             throws SQLException {
@@ -53,7 +57,7 @@ final class SmallRows {
         };
         sql.forEach(
                 handler,
-                Fragment.of(SELECT, share)
+                Fragment.of(SELECT, share, share)
                         .append(columns)
                         .append(
                                 " FROM outbox_event e" + Source.EVENTS.firstRows(),
@@ -64,7 +68,7 @@ final class SmallRows {
         return tooLarge[0] ? Optional.empty() : Optional.of(found);
     }
 
-    /** The first rows of several shards of one channel, without the shards in which a payload has more than {@code share} bytes. */
+    /** The first rows of several shards of one channel, without the shards in which a row has more than {@code share} bytes. */
     static <T extends Claimed> Map<ShardId, List<T>> readAll(
             Sql sql, List<LowerBounds.Bound> starts, int rows, long share, Function<ShardId, Sql.Mapper<T>> mappers)
             throws SQLException {
@@ -87,6 +91,7 @@ final class SmallRows {
                 PostgreSqlClaimReader.array(
                         sql, "integer", starts, start -> start.shard().shard()),
                 PostgreSqlClaimReader.array(sql, "bigint", starts, LowerBounds.Bound::from),
+                share,
                 share,
                 channel,
                 rows);

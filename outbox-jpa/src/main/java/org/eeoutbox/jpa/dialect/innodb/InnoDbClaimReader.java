@@ -89,7 +89,7 @@ final class InnoDbClaimReader extends ClaimReader {
     public String query(Source source) {
         return "SELECT " + EventColumns.OF_E + ", " + source.extra() + " FROM (SELECT id AS due, "
                 + source.bytesBefore("bytes") + " FROM (SELECT id, " + source.order()
-                + ", OCTET_LENGTH(payload) AS bytes FROM " + source.table() + source.firstRows()
+                + ", " + BYTES + " AS bytes FROM " + source.table() + source.firstRows()
                 + ") f) b STRAIGHT_JOIN " + source.table()
                 + " e ON e.id = b.due WHERE bytes_before IS NULL OR bytes_before < ? ORDER BY " + source.order();
     }

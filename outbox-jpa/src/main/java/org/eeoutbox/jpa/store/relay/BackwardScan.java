@@ -143,7 +143,7 @@ final class BackwardScan {
         Map<UUID, Integer> sizes = new HashMap<>();
         select(
                 sql,
-                "id, " + sql.syntax().byteLength("payload"),
+                "id, " + ClaimReader.BYTES,
                 first,
                 row -> sizes.put(sql.syntax().uuid(row, 1), row.getInt(2)));
         first.removeIf(event -> !sizes.containsKey(event.id()));

@@ -111,8 +111,8 @@ public final class BlockedQueues {
     }
 
     private List<Entry> after(BlockedAggregates.Key key, long position, int rows) throws SQLException {
-        Fragment query = Fragment.of("SELECT id, position, sequence, previous_sequence, "
-                        + dialect.byteLength("payload") + " FROM outbox_waiting")
+        Fragment query = Fragment.of("SELECT id, position, sequence, previous_sequence, " + ClaimReader.BYTES
+                        + " FROM outbox_waiting")
                 .where(behind(key, position))
                 .append(" ORDER BY position" + dialect.limitParameter(), rows);
         Sql.Mapper<Entry> mapper = row -> {
