@@ -5,7 +5,6 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,17 +36,13 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     private static final int MOST_ROUNDS = 100;
 
-    private final List<PendingEvent> events = new ArrayList<>();
-
-    /** The place of each event, in ascending order. Unlike an index, a place survives a cancellation. */
-    private final List<Integer> places = new ArrayList<>();
+    private final FiredEvents events = new FiredEvents();
 
     private final EntityManager em;
     private final BiFunction<TransactionSql, List<PendingEvent>, EventWriter> writer;
     private final TransactionSynchronizationRegistry registry;
     private Runnable afterCommit = () -> {};
-    private int written;
-    private int nextPlace;
+
     private boolean busy;
     private boolean ended;
     private RuntimeException failure;
@@ -80,7 +75,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     /** The place after all events so far, and before all later ones. */
     int nextPlace() {
-        return nextPlace;
+        return events.nextPlace();
     }
 
     /** Adds an event before those that were added since {@link #nextPlace} returned its place. */
@@ -92,33 +87,12 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
                             + " was fired too late in its transaction's commit. The transaction is rolled back;"
                             + " fire the event before the commit begins.");
         }
-        int index = indexOf(place);
-        events.add(index, event);
-        places.add(index, place);
-        nextPlace++;
-    }
-
-    private int indexOf(int place) {
-        int index = events.size();
-        while (index > written && places.get(index - 1) >= place) {
-            index--;
-        }
-        return index;
+        events.add(event, place);
     }
 
     /** Drops an aggregate's scheduled events of a type that are not written yet, and returns their number. */
     int cancel(Aggregate aggregate, String type) {
-        int before = events.size();
-        for (int i = before - 1; i >= written; i--) {
-            PendingEvent event = events.get(i);
-            if (event.message().cancellable()
-                    && event.message().type().equals(type)
-                    && event.aggregate().equals(aggregate)) {
-                events.remove(i);
-                places.remove(i);
-            }
-        }
-        return before - events.size();
+        return events.cancel(aggregate, type);
     }
 
     /** An exception would be swallowed here and the transaction would commit, so it is kept for the net. */
@@ -154,7 +128,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     }
 
     boolean hasUnwritten() {
-        return written < events.size();
+        return events.hasUnwritten();
     }
 
     void writeUntilNothingNewIsFired() {
@@ -169,15 +143,13 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
 
     /** No Error may come out: on Payara it would leave the transaction open. */
     private void write(Consumer<List<PendingEvent>> how) {
-        int fired = events.size();
         try {
-            how.accept(List.copyOf(events.subList(written, fired)));
+            events.write(how);
         } catch (OutboxCaptureException e) {
             throw e;
         } catch (Exception | Error e) {
             throw new OutboxCaptureException(describe(e), e);
         }
-        written = fired;
     }
 
     /**
@@ -208,7 +180,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
         if (failure != null) {
             throw failure;
         }
-        if (written == events.size() || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
+        if (!hasUnwritten() || registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK) {
             return;
         }
         write(pending -> writer.apply(TransactionSql.late(em), pending).write(pending));
@@ -255,9 +227,7 @@ final class TransactionCapture implements CapturedEvents, Synchronization {
     @Override
     public Set<ShardId> shards() {
         Set<ShardId> shards = new LinkedHashSet<>();
-        for (PendingEvent event : events) {
-            shards.add(event.shard());
-        }
+        events.stream().forEach(event -> shards.add(event.shard()));
         return shards;
     }
 }
