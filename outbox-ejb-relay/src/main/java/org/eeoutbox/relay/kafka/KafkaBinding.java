@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eeoutbox.spi.broker.BoundChannel;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.ChannelAttributes;
@@ -26,8 +27,16 @@ public final class KafkaBinding implements BrokerBinding {
     private static final long LONGEST_BLOCK_MS = 5_000;
     private static final int MIN_WINDOW = 10_000;
 
-    /** For the service loader. */
-    public KafkaBinding() {}
+    private final Supplier<ClientVersion> client;
+
+    /** For the service loader, which also runs in applications without Kafka's client. */
+    public KafkaBinding() {
+        this(ClientVersion::loaded);
+    }
+
+    KafkaBinding(Supplier<ClientVersion> client) {
+        this.client = client;
+    }
 
     @Override
     public String name() {
@@ -62,6 +71,9 @@ public final class KafkaBinding implements BrokerBinding {
                 && channel.value("max.request.size").isEmpty()) {
             defaults.put("batch.size", "131072");
         }
+        if (batchesCanChangeTopic(channel)) {
+            defaults.put("batch.size", "0");
+        }
         if (isOwn(channel.connector())) {
             // The client would retry until its timeout, and then not say which error the broker had given.
             defaults.put("retries", "20");
@@ -73,6 +85,13 @@ public final class KafkaBinding implements BrokerBinding {
         defaults.putAll(loginDefaults(channel::value));
         defaults.replaceAll((attribute, value) -> channel.value(attribute).orElse(value));
         return defaults;
+    }
+
+    /** The outbox's own connector closes its producer before an expired batch's buffer can be reused. */
+    private boolean batchesCanChangeTopic(ChannelAttributes channel) {
+        return !isOwn(channel.connector())
+                && !topics(channel).isConstant()
+                && client.get().reusesBuffersInFlight();
     }
 
     /** The default validator of kafka-clients 4.3 only chooses this one, but needs jose4j to load. Version 3 ignores the key. */
@@ -144,6 +163,15 @@ public final class KafkaBinding implements BrokerBinding {
         // SmallRye overrides the client's default with 1, which silently switches idempotence off too.
         channel.require("acks", smallRye ? "1" : "all", "anything else loses acked events", "all", "-1");
         checkProducer(channel);
+        if (batchesCanChangeTopic(channel)) {
+            channel.check(
+                    "batch.size",
+                    channel.number("batch.size").equals(Optional.of(0L)),
+                    "0 with a destination template, since kafka-clients "
+                            + client.get().text()
+                            + " can write a batch to the wrong topic (KAFKA-19012). To keep batches, use the connector"
+                            + " outbox-kafka, or kafka-clients 3.9.2, 4.0.2, 4.1.2 or a later fix");
+        }
         channel.value(JaasSyntax.ATTRIBUTE)
                 .ifPresent(text -> JaasSyntax.check(text, channel.describe(JaasSyntax.ATTRIBUTE)));
         Optional<String> servers =
