@@ -1,6 +1,5 @@
 package org.eeoutbox.jms;
 
-import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
@@ -22,6 +21,9 @@ final class BatchWriter implements SendQueue.Writer {
 
     /** Messages that share a transaction. An isolated one has been in a transaction whose commit failed. */
     private record Part(List<JmsSend> sends, boolean isolated) {}
+
+    /** Liberty's log has 10 MB by default. A larger message may never fit, so it must not stop the whole channel. */
+    private static final int FITS_AN_EMPTY_LOG = 1 << 20;
 
     private final JmsSettings settings;
     private final JmsClient client;
@@ -61,7 +63,7 @@ final class BatchWriter implements SendQueue.Writer {
             for (JmsSend send : part.sends) {
                 current++;
                 OutgoingEvent event = send.event();
-                MessageProducer producer = producer(session, event.destination(), producers);
+                MessageProducer producer = producer(event.destination(), producers);
                 // A Java agent replaces the message's traceparent by a child of the current span.
                 ParentSpan.of(event.content().headers())
                         .run(() -> producer.send(event.toMessage(session, settings.text)));
@@ -83,12 +85,10 @@ final class BatchWriter implements SendQueue.Writer {
     }
 
     /** Producers last for one batch, since Artemis checks only once that a producer's queue exists. */
-    private MessageProducer producer(Session session, String destination, Map<String, MessageProducer> open)
-            throws JMSException {
+    private MessageProducer producer(String destination, Map<String, MessageProducer> open) throws JMSException {
         MessageProducer producer = open.get(destination);
         if (producer == null) {
-            producer = session.createProducer(client.destination(destination));
-            producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+            producer = client.persistentProducer(destination);
             open.put(destination, producer);
         }
         return producer;
@@ -117,8 +117,13 @@ final class BatchWriter implements SendQueue.Writer {
 
     /** The messages before and after the failed one are retried apart, so that many failures take linear time. */
     private void failed(Part part, int index, Exception cause) {
-        String destination = part.sends.get(index).event().destination();
-        JmsFailure failure = JmsFailure.ofSend(settings, destination, cause);
+        OutgoingEvent event = part.sends.get(index).event();
+        String destination = event.destination();
+        boolean othersFillTheLog =
+                part.isolated && JmsFailure.isLogFull(cause) && event.content().payloadSize() <= FITS_AN_EMPTY_LOG;
+        JmsFailure failure = othersFillTheLog
+                ? JmsFailure.ofChannel(settings, "send to '" + destination + "'", cause)
+                : JmsFailure.ofSend(settings, destination, cause);
         if (failure.trouble() == Trouble.CHANNEL) {
             nackAll(part.sends, failure);
             return;

@@ -24,7 +24,6 @@ final class JmsChannel implements BoundChannel, HeartbeatListener {
 
     private final JmsSettings settings;
     private final DestinationTemplate destination;
-    private final QueueDurability durability;
     private final JndiCheck names;
     private @Nullable FutureTask<Boolean> probe;
     private @Nullable Thread probeThread;
@@ -32,7 +31,6 @@ final class JmsChannel implements BoundChannel, HeartbeatListener {
     JmsChannel(JmsSettings settings, DestinationTemplate destination) {
         this.settings = settings;
         this.destination = destination;
-        this.durability = new QueueDurability(settings);
         this.names = new JndiCheck(
                 settings, task -> ServerThreads.factory().newThread(task).start(), System::nanoTime);
     }
@@ -92,11 +90,6 @@ final class JmsChannel implements BoundChannel, HeartbeatListener {
     @Override
     public Optional<DestinationTemplate> template() {
         return Optional.of(destination);
-    }
-
-    @Override
-    public Optional<String> warning() {
-        return durability.warning();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.eeoutbox.jms;
 
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import jakarta.transaction.UserTransaction;
 import java.util.Objects;
@@ -23,6 +25,7 @@ final class JmsClient {
     private static final int OPEN_MQ_MAX_RECEIVES = 100;
 
     private final JmsSettings settings;
+    private final QueueDurability durability = new QueueDurability();
     private @Nullable Provider provider;
     private @Nullable SessionTransactions transactions;
     private @Nullable SessionTransactions logged;
@@ -105,6 +108,16 @@ final class JmsClient {
         return provider().destination(Objects.requireNonNull(session), name);
     }
 
+    /** Fails if the destination is a queue that is known not to be durable. */
+    MessageProducer persistentProducer(String name) throws JMSException {
+        Session open = Objects.requireNonNull(session);
+        Destination destination = destination(name);
+        MessageProducer producer = open.createProducer(destination);
+        durability.require(open, destination, name);
+        producer.setDeliveryMode(DeliveryMode.PERSISTENT);
+        return producer;
+    }
+
     void startDelivery() throws JMSException {
         Objects.requireNonNull(connection).start();
     }
@@ -125,6 +138,7 @@ final class JmsClient {
     /** Rolls back and disconnects. The next transaction looks the factory up again, in case it was redeployed. */
     void reset() {
         rollBackAndDisconnect();
+        durability.forget();
         provider = null;
         transactions = null;
     }

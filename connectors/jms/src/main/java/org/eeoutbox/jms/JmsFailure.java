@@ -38,6 +38,9 @@ final class JmsFailure extends RuntimeException {
     /** Liberty's file store, which all its destinations share. */
     private static final Pattern STORE_FULL = Pattern.compile("CWSIS157[45]E");
 
+    /** The transaction log of Liberty's file store. */
+    private static final Pattern LOG_FULL = Pattern.compile("CWSIS1573E");
+
     private static final Pattern ADDRESS_FULL = Pattern.compile("ActiveMQAddressFullException");
 
     /** IBM MQ names its reason in the linked exception: 2030, 2031, 2218 and 2010, and 2009. */
@@ -72,6 +75,11 @@ final class JmsFailure extends RuntimeException {
         return causes(failure).stream().anyMatch(each -> hasCode(each, STORE_FULL));
     }
 
+    /** Whether the broker has no room for this transaction, although a smaller one may fit. */
+    static boolean isLogFull(Throwable failure) {
+        return causes(failure).stream().anyMatch(each -> hasCode(each, LOG_FULL));
+    }
+
     Trouble trouble() {
         return trouble;
     }
@@ -93,7 +101,10 @@ final class JmsFailure extends RuntimeException {
     }
 
     private static boolean isFull(Throwable failure) {
-        return hasCode(failure, STORE_FULL) || hasCode(failure, LIMIT_REACHED) || is(failure, ADDRESS_FULL);
+        return hasCode(failure, STORE_FULL)
+                || hasCode(failure, LOG_FULL)
+                || hasCode(failure, LIMIT_REACHED)
+                || is(failure, ADDRESS_FULL);
     }
 
     private static Trouble classify(List<Throwable> causes) {

@@ -7,10 +7,6 @@ import org.eeoutbox.internal.log.LogMessage;
 enum JmsLog implements LogMessage {
     CONNECTED(501, Level.INFO, "Channel '%s' is connected through '%s', with %s transactions."),
     RECONNECTING(502, Level.WARNING, "Channel '%s' is reconnecting. %s"),
-    NOT_DURABLE(
-            503,
-            Level.WARNING,
-            "The queue '%s' of channel '%s' is not durable, so the broker's next restart loses its events. Let it drain, and create it again as a durable one; in a *-jms.xml, add <durable>true</durable> and restart the server, since a redeployment keeps the queue."),
     NOT_IN_JNDI(504, Level.WARNING, "Channel '%s' cannot publish, so its events will wait in the outbox. %s."),
     RECOVERED(541, Level.INFO, "Channel '%s' is receiving from JMS again.");
 

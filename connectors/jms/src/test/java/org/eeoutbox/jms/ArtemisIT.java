@@ -18,10 +18,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.activemq.artemis.api.core.ActiveMQException;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.RoutingType;
+import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.api.core.client.ActiveMQClient;
+import org.apache.activemq.artemis.api.core.client.ClientSession;
+import org.apache.activemq.artemis.api.core.client.ClientSessionFactory;
+import org.apache.activemq.artemis.api.core.client.ServerLocator;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.assertj.core.util.Throwables;
+import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.lab.ArtemisBroker;
+import org.eeoutbox.spi.FailureClassifier.Trouble;
 import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
 import org.junit.jupiter.api.AfterAll;
@@ -176,6 +188,106 @@ class ArtemisIT extends BrokerContract {
             });
         }
         assertThat(received).hasSize(AGGREGATES).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eventsWaitUntilTheirQueueIsDurable() throws Exception {
+        settings.put("outbox.attempts.max", "1");
+        createTransientQueue("fleeting");
+        appendRound("fleeting", 1);
+        start("fleeting");
+        pollUntil(() -> failures.size() > AGGREGATES || acks() >= AGGREGATES);
+
+        assertThat(arrivals("fleeting").size()).isZero();
+        assertThat(FailureSummary.of(failures.element()).text()).isEqualTo("QueueNotDurableException");
+        assertThat(log).anyMatch(line -> line.contains("'fleeting'") && line.contains("<durable>true</durable>"));
+
+        killBroker();
+        startBroker();
+        createDestination("fleeting");
+        awaitDrained();
+        assertThat(arrivals("fleeting")).hasSize(AGGREGATES);
+    }
+
+    @Test
+    void aQueueThatIsNotDurableDelaysNoOtherQueueOfATemplate() throws Exception {
+        createTransientQueue("mixed.fleeting");
+        createDestination("mixed.lasting");
+        Map<String, String> attributes = attributes("mixed");
+        var writer = new BatchWriter(
+                new JmsSettings("mixed", name -> Optional.ofNullable(attributes.get(name)), name -> name), () -> 0);
+        List<JmsFailure> nacks = new ArrayList<>();
+        try {
+            writer.write(
+                    List.of(send("mixed.lasting", nacks), send("mixed.fleeting", nacks), send("mixed.lasting", nacks)));
+
+            assertThat(nacks).extracting(JmsFailure::trouble).containsExactly(Trouble.DESTINATION);
+            assertThat(arrivals("mixed.lasting")).hasSize(2);
+            assertThat(arrivals("mixed.fleeting")).isEmpty();
+
+            withCoreSession(session -> session.deleteQueue("mixed.fleeting"));
+            createDestination("mixed.fleeting");
+            writer.write(List.of(send("mixed.fleeting", nacks)));
+
+            assertThat(arrivals("mixed.fleeting")).hasSize(1);
+        } finally {
+            writer.close();
+        }
+    }
+
+    private static JmsSend send(String queue, List<JmsFailure> nacks) {
+        OutboxMessage content =
+                OutboxMessage.about("order", "1").type("placed").json("{}").build();
+        var event = new OutgoingEvent(queue, Map.of(), content, null);
+        var message = org.eclipse.microprofile.reactive.messaging.Message.of(event)
+                .withNack(failure -> {
+                    nacks.add((JmsFailure) failure);
+                    return CompletableFuture.completedFuture(null);
+                });
+        return new JmsSend(message, event, 1);
+    }
+
+    @Test
+    void aQueueThatIsNotDurableIsStillConsumed() throws Exception {
+        createTransientQueue("draining");
+        try (var factory = new ActiveMQConnectionFactory(broker.url());
+                JMSContext context = factory.createContext()) {
+            context.createProducer().send(context.createQueue("draining"), "left");
+        }
+        var config = new SmallRyeConfigBuilder()
+                .withDefaultValues(attributes("draining"))
+                .withDefaultValue("channel-name", "draining")
+                .build();
+        List<Object> received = new CopyOnWriteArrayList<>();
+        JmsConnector connector = new JmsConnector();
+        connector.applicationStarted(new Startup());
+        try {
+            connector.getPublisherBuilder(config).forEach(received::add).run();
+            eventually().untilAsserted(() -> assertThat(received).hasSize(1));
+        } finally {
+            connector.close();
+        }
+    }
+
+    private interface CoreAction {
+        void run(ClientSession session) throws ActiveMQException;
+    }
+
+    private static void createTransientQueue(String name) throws Exception {
+        withCoreSession(session -> {
+            session.createAddress(SimpleString.of(name), RoutingType.ANYCAST, false);
+            session.createQueue(QueueConfiguration.of(name)
+                    .setRoutingType(RoutingType.ANYCAST)
+                    .setDurable(false));
+        });
+    }
+
+    private static void withCoreSession(CoreAction action) throws Exception {
+        try (ServerLocator locator = ActiveMQClient.createServerLocator(broker.url());
+                ClientSessionFactory factory = locator.createSessionFactory();
+                ClientSession session = factory.createSession()) {
+            action.run(session);
+        }
     }
 
     @Test

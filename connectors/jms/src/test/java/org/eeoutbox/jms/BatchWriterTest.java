@@ -18,16 +18,20 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BatchWriterTest {
     private static final int MESSAGES = 200;
+    private static final String LOG_FULL = "CWSIS1573E: The file store's log file is full.";
     private static String refusal = "";
     private static int commits;
+    private static int refusedCommits;
 
     private final List<JmsFailure> nacks = new ArrayList<>();
+    private String firstPayload = "{}";
 
-    /** A provider that accepts every send, and refuses every commit. */
+    /** A provider that accepts every send, and refuses the first commits. */
     public static final class RefusingProvider implements InitialContextFactory {
         @Override
         public Context getInitialContext(Hashtable<?, ?> environment) {
@@ -37,8 +41,7 @@ class BatchWriterTest {
         private static Object stub(Class<?> type) {
             return Proxy.newProxyInstance(
                     RefusingProvider.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                        if (method.getName().equals("commit")) {
-                            commits++;
+                        if (method.getName().equals("commit") && ++commits <= refusedCommits) {
                             JMSException failure = new JMSException("CWSIA0053E: The commit has failed.");
                             failure.setLinkedException(new Exception(refusal));
                             throw failure;
@@ -49,6 +52,11 @@ class BatchWriterTest {
                         return method.getReturnType().isInterface() ? stub(method.getReturnType()) : null;
                     });
         }
+    }
+
+    @BeforeEach
+    void refuseEveryCommit() {
+        refusedCommits = Integer.MAX_VALUE;
     }
 
     @Test
@@ -63,10 +71,40 @@ class BatchWriterTest {
         });
     }
 
+    @Test
+    void aFullLogIsAnOutageIfOneSmallMessageDoesNotFit() {
+        write(LOG_FULL);
+
+        assertThat(nacks).hasSize(MESSAGES).allSatisfy(nack -> {
+            assertThat(nack.trouble()).isEqualTo(Trouble.CHANNEL);
+            assertThat(FailureSummary.of(nack).text()).isEqualTo("BrokerFullException");
+        });
+        assertThat(commits).as("the batch, and its first message").isEqualTo(2);
+    }
+
+    @Test
+    void messagesThatFitTheLogOnlySinglyArePublished() {
+        refusedCommits = 1;
+        write(LOG_FULL);
+
+        assertThat(nacks).isEmpty();
+        assertThat(commits).isEqualTo(1 + MESSAGES);
+    }
+
+    @Test
+    void aMessageThatMayBeLargerThanTheLogDoesNotStopTheOthers() {
+        refusedCommits = 2;
+        firstPayload = '"' + "x".repeat(11 << 20) + '"';
+        write(LOG_FULL);
+
+        assertThat(nacks).extracting(JmsFailure::trouble).containsExactly(Trouble.UNKNOWN);
+        assertThat(commits).isEqualTo(1 + MESSAGES);
+    }
+
     /** A smaller transaction may fit, and another queue may have room. */
     @Test
     void afterAnyOtherFailedCommitEachMessageIsTriedAlone() {
-        for (String reason : List.of("CWSIS1573E: The file store's log file is full.", "[B4120]: queue full")) {
+        for (String reason : List.of("no code", "[B4120]: queue full")) {
             write(reason);
 
             assertThat(commits).isEqualTo(1 + MESSAGES);
@@ -85,7 +123,7 @@ class BatchWriterTest {
     private JmsSend send(int number) {
         OutboxMessage content = OutboxMessage.about("order", "" + number)
                 .type("placed")
-                .json("{}")
+                .json(number == 0 ? firstPayload : "{}")
                 .build();
         var event = new OutgoingEvent("queue" + number % 2, Map.of(), content, null);
         Message<?> message = Message.of(event).withNack(failure -> {

@@ -56,7 +56,7 @@ class FromJmsIT {
                 .scanOften()
                 .start();
         follow("connection-factory");
-        assertThat(server.logText()).doesNotContain("OUTBOX-503");
+        assertThat(server.logText()).doesNotContain("not durable");
 
         queues = """
                 <messaging-deployment xmlns="urn:jboss:messaging-activemq-deployment:1.0">
@@ -70,7 +70,8 @@ class FromJmsIT {
             settings = settings.replace("java:/ConnectionFactory", factory);
             int from = server.logText().length();
             deploy();
-            server.awaitLog(from, "OUTBOX-503 The queue 'java:/jms/fleeting' of channel 'orders' is not durable");
+            order();
+            server.awaitLog(from, "Cannot send to 'java:/jms/fleeting': The queue is not durable");
         }
     }
 
@@ -107,15 +108,21 @@ class FromJmsIT {
     private void deployAndOrder(String configuration) throws Exception {
         settings = configuration;
         deploy();
+        String total = order();
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(send(request("/invoices")).body()).containsOnlyOnce(total));
+    }
+
+    /** Returns the text by which the order's invoice is found. */
+    private String order() throws Exception {
         String total = "\"total\":" + ++orders + ".5";
         assertThat(send(request("")
                                 .header("Content-Type", "application/x-www-form-urlencoded")
                                 .POST(HttpRequest.BodyPublishers.ofString("total=" + orders + ".5")))
                         .statusCode())
                 .isEqualTo(204);
-        await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(send(request("/invoices")).body()).containsOnlyOnce(total));
+        return total;
     }
 
     private void deploy() throws IOException {
