@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.config.Mistake;
-import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,19 +30,13 @@ import org.jspecify.annotations.NullMarked;
  * <p>Code can add qualifiers with {@code select}, so in general only {@code fire} shows that. The deployment shows it if one
  * injected {@code Event} has the consumer's qualifier, and another has different ones.
  *
- * <p>The application is only warned where it may rely on getting all events: if no event seems to have a qualifier at all, or if
- * only {@code Default} or a repeated qualifier in a declaration shows the mistake.
- *
  * <p>{@code Named} may merely name a parameter, so it counts only if an event of the consumer's class is injected or fired with one.
  */
 @NullMarked
 final class QualifiedConsumers {
 
-    /** A mistake, and whether it is refused or only logged. */
-    private record Finding(Mistake mistake, boolean refused) {}
-
     /** One qualifier of a consumer's parameter. */
-    private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier, boolean refuses) {
+    private record Requirement(String method, UsedClasses.Parameter parameter, Annotation qualifier) {
 
         boolean concerns(Class<?> fired, EventType type) {
             return parameter.type().isAssignableFrom(fired) && parameter.takes(type);
@@ -56,24 +49,17 @@ final class QualifiedConsumers {
         }
     }
 
-    /**
-     * The qualifiers among some annotations, without {@code Any} and {@code Default}, which containers add to events by themselves.
-     *
-     * @param direct those that are not inside the container annotation of a repeated one
-     */
-    private record Qualifiers(List<Annotation> direct, List<Annotation> all) {
-
+    /** The qualifiers among some annotations, without {@code Any} and {@code Default}, which containers add to events by themselves. */
+    private record Qualifiers(List<Annotation> all) {
         static Qualifiers in(Collection<Annotation> annotations) {
-            return new Qualifiers(
-                    annotations.stream().filter(Qualifiers::counts).toList(),
-                    annotations.stream()
-                            .flatMap(each -> Stream.concat(Stream.of(each), repeatedIn(each)))
-                            .filter(Qualifiers::counts)
-                            .toList());
+            return new Qualifiers(annotations.stream()
+                    .flatMap(each -> Stream.concat(Stream.of(each), repeatedIn(each)))
+                    .filter(Qualifiers::counts)
+                    .toList());
         }
 
         boolean hasName() {
-            return direct.stream().anyMatch(Named.class::isInstance);
+            return all.stream().anyMatch(Named.class::isInstance);
         }
 
         private static boolean counts(Annotation annotation) {
@@ -106,17 +92,14 @@ final class QualifiedConsumers {
     private final Set<Requirement> requirements = ConcurrentHashMap.newKeySet();
     private final Set<Injection> injections = ConcurrentHashMap.newKeySet();
     private final Set<Requirement> firedWithAName = ConcurrentHashMap.newKeySet();
-    private final Set<Mistake> logged = ConcurrentHashMap.newKeySet();
 
     void addConsumer(String method, UsedClasses.Parameter parameter, Annotation[] annotations) {
-        Qualifiers qualifiers = Qualifiers.in(List.of(annotations));
-        for (Annotation each : qualifiers.all()) {
-            requirements.add(
-                    new Requirement(method, parameter, each, qualifiers.direct().contains(each)));
+        for (Annotation each : Qualifiers.in(List.of(annotations)).all()) {
+            requirements.add(new Requirement(method, parameter, each));
         }
         Stream.of(annotations)
                 .filter(Default.class::isInstance)
-                .forEach(each -> requirements.add(new Requirement(method, parameter, each, false)));
+                .forEach(each -> requirements.add(new Requirement(method, parameter, each)));
     }
 
     void addInjections(AnnotatedType<?> type) {
@@ -133,7 +116,7 @@ final class QualifiedConsumers {
     }
 
     void checkAtStart(List<EventType> types) {
-        List<Finding> findings = new ArrayList<>();
+        List<Mistake> mistakes = new ArrayList<>();
         for (Requirement each : requirements) {
             List<Injection> qualified = injections.stream()
                     .filter(injection -> !injection.qualifiers().all().isEmpty())
@@ -141,44 +124,22 @@ final class QualifiedConsumers {
                             .anyMatch(type -> type.eventClass().isAssignableFrom(injection.eventClass())
                                     && each.concerns(injection.eventClass(), type)))
                     .toList();
-            mistakeAmong(qualified, each).ifPresent(findings::add);
+            mistakeAmong(qualified, each).ifPresent(mistakes::add);
         }
-        report(findings);
+        Mistake.refuse(mistakes);
     }
 
-    private void report(List<Finding> findings) {
-        List<Mistake> refused = new ArrayList<>();
-        for (Finding each : findings) {
-            if (each.refused()) {
-                refused.add(each.mistake());
-            } else if (logged.add(each.mistake())) {
-                Log.named("org.eeoutbox.config")
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "OUTBOX-115 " + each.mistake().message());
-            }
-        }
-        Mistake.refuse(refused);
-    }
-
-    private static Optional<Finding> mistakeAmong(List<Injection> qualified, Requirement requirement) {
+    private static Optional<Mistake> mistakeAmong(List<Injection> qualified, Requirement requirement) {
         List<Injection> excluded = qualified.stream()
                 .filter(each -> !requirement.isMetBy(each.qualifiers().all()))
                 .toList();
-        if (requirement.refuses() && isInjected(requirement, qualified)) {
-            for (Injection each : excluded) {
-                if (!each.qualifiers().direct().isEmpty()) {
-                    return Optional.of(new Finding(mistake(requirement, each.eventClass()), true));
-                }
-            }
-        }
-        // Code can add a qualifier that an injection lacks, but cannot remove one that Default excludes.
+        // Code can add a qualifier that every injection lacks, but cannot remove one that Default excludes.
         return excluded.size() < qualified.size() || requirement.qualifier() instanceof Default
-                ? excluded.stream().findFirst().map(each -> new Finding(mistake(requirement, each.eventClass()), false))
+                ? excluded.stream().findFirst().map(each -> mistake(requirement, each.eventClass()))
                 : Optional.empty();
     }
 
-    /** Warns once for each consumer and class, or throws each time. */
+    /** Throws if a consumer's qualifier excludes the event. */
     void checkAtFire(Class<?> fired, EventType type, Supplier<Set<Annotation>> annotations) {
         for (Requirement each : requirements) {
             if (!each.concerns(fired, type)) {
@@ -189,8 +150,7 @@ final class QualifiedConsumers {
                 firedWithAName.add(each);
             }
             if (!each.isMetBy(qualifiers.all()) && !onlyNamesItsParameter(each)) {
-                boolean selects = !qualifiers.direct().isEmpty() || isInjected(each, injections);
-                report(List.of(new Finding(mistake(each, fired), each.refuses() && selects)));
+                Mistake.refuse(List.of(mistake(each, fired)));
             }
         }
     }
@@ -201,11 +161,6 @@ final class QualifiedConsumers {
                 && injections.stream()
                         .noneMatch(each -> each.qualifiers().hasName()
                                 && each.canFire(requirement.parameter().type()));
-    }
-
-    private static boolean isInjected(Requirement requirement, Collection<Injection> among) {
-        return among.stream()
-                .anyMatch(each -> requirement.isMetBy(each.qualifiers().direct()));
     }
 
     private static boolean areEquivalent(Annotation one, Annotation other) {

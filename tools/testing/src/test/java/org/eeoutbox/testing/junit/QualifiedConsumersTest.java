@@ -18,6 +18,10 @@ import java.lang.annotation.Annotation;
 import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -278,9 +282,6 @@ class QualifiedConsumersTest {
     @AutoClose
     private final Container container = new Container();
 
-    @AutoClose
-    private final KitLog log = new KitLog();
-
     @Test
     void anEventWithAnotherQualifierFailsTheDeployment() {
         assertThatThrownBy(() -> start(Charges.class, Cancellations.class))
@@ -308,7 +309,7 @@ class QualifiedConsumersTest {
     void aQualifierThatExcludesNothingKeepsWorking() throws Exception {
         start(Charges.class, Archive.class).book();
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(1);
     }
 
     @Test
@@ -318,20 +319,18 @@ class QualifiedConsumersTest {
         desk.book();
         desk.cancel();
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(2);
     }
 
-    /** That consumer could only have been meant to get every event. */
     @Test
-    void aQualifierThatNoEventHasIsOnlyLogged() throws Exception {
-        Desk desk = start(Refunds.class);
-        Demarcation transaction = container.beans().select(Demarcation.class).get();
+    void aQualifierThatNoEventHasFailsEachFire() throws Exception {
+        deploy(Refunds.class, Unqualified.class);
 
-        transaction.run(() -> desk.unqualified().fire(new Booking("1")));
-        transaction.run(() -> desk.unqualified().fire(new Booking("2")));
-
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Refunds.refund has the qualifier");
-        assertThatThrownBy(desk::book).hasMessageContaining("Refunds.refund has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("Refunds.refund has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("only remove its qualifier");
+        assertThat(stored()).isZero();
+        fire(Unqualified.class, CANCELLED);
+        assertThat(stored()).isOne();
     }
 
     @Test
@@ -342,7 +341,7 @@ class QualifiedConsumersTest {
         desk.cancel();
         fire(Unqualified.class);
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(3);
     }
 
     @Test
@@ -379,12 +378,9 @@ class QualifiedConsumersTest {
     @Test
     void namedCountsOnceAnEventWasFiredWithIt() throws Exception {
         deploy(Mailer.class, Unqualified.class);
-
         fire(Unqualified.class, NamedLiteral.of("booking"));
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
 
-        fire(Unqualified.class);
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Mailer.mail has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("Mailer.mail has the qualifier");
         assertThatThrownBy(() -> fire(Unqualified.class, CANCELLED))
                 .hasStackTraceContaining("Mailer.mail has the qualifier");
     }
@@ -397,29 +393,22 @@ class QualifiedConsumersTest {
         fire(OfAny.class);
         fire(OfAny.class, Default.Literal.INSTANCE);
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(3);
     }
 
     @Test
-    void defaultBesideAnInjectedQualifierIsOnlyLogged() throws Exception {
-        Desk desk = start(Statistics.class);
-        assertThat(log.lines("OUTBOX-115")).hasSize(1);
-
-        desk.book();
-
-        assertThat(log.lines("OUTBOX-115"))
-                .singleElement()
-                .asString()
-                .contains("Statistics.count has the qualifier", "is fired with another");
+    void defaultBesideAnInjectedQualifierFailsTheDeployment() {
+        assertThatThrownBy(() -> start(Statistics.class))
+                .hasStackTraceContaining("Statistics.count has the qualifier")
+                .hasStackTraceContaining("is fired with another");
     }
 
     @Test
-    void soIsDefaultBesideASelectedQualifier() throws Exception {
+    void defaultBesideASelectedQualifierFailsTheFire() throws Exception {
         deploy(Statistics.class, Unqualified.class);
 
-        fire(Unqualified.class, CANCELLED);
-
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Statistics.count has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class, CANCELLED))
+                .hasStackTraceContaining("Statistics.count has the qualifier");
     }
 
     @Test
@@ -428,7 +417,7 @@ class QualifiedConsumersTest {
 
         fire(VipsAbroad.class);
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(1);
     }
 
     @Test
@@ -438,38 +427,27 @@ class QualifiedConsumersTest {
         fire(Vips.class);
         fire(MadeByVipsAbroad.class);
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(2);
     }
 
     @Test
-    void aConsumersRepeatedQualifierIsOnlyLogged() throws Exception {
-        deploy(Lounge.class, Vips.class, VipsAbroad.class);
-        assertThat(log.lines("OUTBOX-115")).hasSize(1);
-
-        fire(Vips.class);
-
-        assertThat(log.lines("OUTBOX-115"))
-                .singleElement()
-                .asString()
-                .contains("Lounge.invite has the qualifier", "abroad");
+    void aConsumersRepeatedQualifierCounts() {
+        assertThatThrownBy(() -> deploy(Lounge.class, Vips.class, VipsAbroad.class))
+                .hasStackTraceContaining("Lounge.invite has the qualifier")
+                .hasStackTraceContaining("abroad");
     }
 
     @Test
-    void anInjectedEventsRepeatedQualifiersDoNotFailTheDeployment() throws Exception {
-        deploy(Upgrades.class, Vips.class, GroupsAbroad.class);
-
-        fire(Vips.class);
-
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Upgrades.offer has the qualifier");
+    void anInjectedEventsRepeatedQualifiersCount() {
+        assertThatThrownBy(() -> deploy(Upgrades.class, Vips.class, GroupsAbroad.class))
+                .hasStackTraceContaining("Upgrades.offer has the qualifier");
     }
 
     @Test
-    void norDoTheyFailAnEventWithoutAQualifier() throws Exception {
+    void anEventWithoutTheRepeatedQualifierIsRefused() throws Exception {
         deploy(Upgrades.class, VipsAbroad.class, Unqualified.class);
 
-        fire(Unqualified.class);
-
-        assertThat(log.lines("OUTBOX-115")).singleElement().asString().contains("Upgrades.offer has the qualifier");
+        assertThatThrownBy(() -> fire(Unqualified.class)).hasStackTraceContaining("Upgrades.offer has the qualifier");
     }
 
     /** The deployment cannot see whether the code adds the consumer's qualifier with {@code select}. */
@@ -485,7 +463,16 @@ class QualifiedConsumersTest {
 
         fire(UrgentAndMade.class);
 
-        assertThat(log.lines("OUTBOX-115")).isEmpty();
+        assertThat(stored()).isEqualTo(1);
+    }
+
+    private int stored() throws SQLException {
+        try (Connection connection = container.dataSource().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM outbox_event")) {
+            count.next();
+            return count.getInt(1);
+        }
     }
 
     private void fire(Class<? extends Source> source, Annotation... selected) {

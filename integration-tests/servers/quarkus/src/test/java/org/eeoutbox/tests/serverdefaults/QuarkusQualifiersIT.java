@@ -17,11 +17,6 @@ class QuarkusQualifiersIT {
                 .with(Path.of("src/test/qualifiers"))
                 .maven("test", "-Dtest=QualifiersTest");
 
-        assertThat(output).contains("Tests run: 2, Failures: 0, Errors: 0");
-        assertThat(output.lines())
-                .filteredOn(line -> line.contains("OUTBOX-115"))
-                .singleElement()
-                .asString()
-                .contains("Statistics.on has the qualifier");
+        assertThat(output).contains("Tests run: 3, Failures: 0, Errors: 0");
     }
 }

@@ -25,7 +25,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.quarkus.TestOutbox;
 import org.junit.jupiter.api.Test;
 
-/** QuarkusQualifiersIT runs this, and checks the warnings. */
+/** QuarkusQualifiersIT runs this. */
 @QuarkusTest
 class QualifiersTest {
     private static final Set<String> CALLED = ConcurrentHashMap.newKeySet();
@@ -35,6 +35,9 @@ class QualifiersTest {
 
     @Outboxed(aggregate = "visit", type = "visit", channel = "visits")
     public record Visit(@AggregateId String id) {}
+
+    @Outboxed(aggregate = "review", type = "review", channel = "reviews")
+    public record Review(@AggregateId String id) {}
 
     @Qualifier
     @Retention(RetentionPolicy.RUNTIME)
@@ -66,8 +69,8 @@ class QualifiersTest {
 
     @ApplicationScoped
     static class Statistics {
-        @Incoming("bookings")
-        void on(@Default Booking event) {
+        @Incoming("reviews")
+        void on(@Default Review event) {
             CALLED.add("statistics");
         }
     }
@@ -87,14 +90,29 @@ class QualifiersTest {
     Event<Visit> visits;
 
     @Inject
+    Event<Review> reviews;
+
+    @Inject
     TestOutbox outbox;
 
     @Test
-    void everyConsumerGetsAnEventWithRepeatedQualifiers() {
+    void everyConsumerGetsTheEventsThatMeetItsQualifiers() {
         QuarkusTransaction.requiringNew().run(() -> bookings.fire(new Booking("1")));
+        QuarkusTransaction.requiringNew().run(() -> reviews.fire(new Review("1")));
         outbox.relay();
 
         assertEquals(Set.of("mailer", "lounge", "statistics"), CALLED);
+    }
+
+    @Test
+    void defaultExcludesAnEventWithAQualifier() {
+        Event<Review> complaints = reviews.select(NamedLiteral.of("complaint"));
+
+        Exception refusal = assertThrows(
+                OutboxConfigurationException.class,
+                () -> QuarkusTransaction.requiringNew().run(() -> complaints.fire(new Review("1"))));
+
+        assertTrue(refusal.getMessage().contains("Statistics.on has the qualifier"), refusal.getMessage());
     }
 
     @Test
