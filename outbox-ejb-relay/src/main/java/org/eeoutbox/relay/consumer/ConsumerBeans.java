@@ -12,15 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.payload.PayloadFormats;
-import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -30,6 +27,7 @@ public final class ConsumerBeans {
     private final List<ConsumerPlan> plans;
     private final Config config;
     private final Map<String, List<ConsumerBean>> byChannel = new HashMap<>();
+    private final InterfaceConsumers onInterfaces = new InterfaceConsumers();
 
     public ConsumerBeans(List<ConsumerPlan> plans, Config config) {
         this.config = config;
@@ -38,7 +36,7 @@ public final class ConsumerBeans {
 
     /** Registers the consumer methods of an enabled bean. Throws if one of them cannot be called. */
     public synchronized void add(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
-        reportIncomingOnInterfaces(type.getJavaClass());
+        onInterfaces.add(type.getJavaClass());
         for (ConsumerPlan plan : plans) {
             plan.methods().forEach((method, selector) -> {
                 if (method.beanClass() == type.getJavaClass()) {
@@ -50,23 +48,6 @@ public final class ConsumerBeans {
                 }
             });
         }
-    }
-
-    /**
-     * Warns of methods that have {@code @Incoming} only in an interface. As in Reactive Messaging, they receive
-     * nothing, since a bean may implement the interface only to delegate to the consumer.
-     */
-    private static void reportIncomingOnInterfaces(Class<?> bean) {
-        EventClasses.hierarchy(bean).stream()
-                .filter(Class::isInterface)
-                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-                .filter(each -> Stream.of(each.getAnnotations()).anyMatch(ConsumerSignature::isIncoming)
-                        && ConsumerSignature.of(bean, each).channels().isEmpty())
-                .forEach(each -> ConsumerLog.ONLY_ON_INTERFACE.log(
-                        null,
-                        bean.getName(),
-                        each.getName(),
-                        each.getDeclaringClass().getName()));
     }
 
     private List<ConsumerBean> of(String channel) {
@@ -104,6 +85,7 @@ public final class ConsumerBeans {
                         .problem(
                                 "belongs to no enabled bean. Make its class @ApplicationScoped or an EJB, or remove @Incoming");
             }
+            onInterfaces.requireConsumed(plan.channel());
         }
     }
 

@@ -102,17 +102,6 @@ class ConsumerMistakesIT {
     @ApplicationScoped
     public static class OutOfReach extends PackagePrivateConsumer {}
 
-    public interface Listener {
-        @Incoming("orders")
-        void on(String event);
-    }
-
-    @ApplicationScoped
-    public static class OnlyImplementing implements Listener {
-        @Override
-        public void on(String event) {}
-    }
-
     private ConsumerRegistry start(Class<?> bean, Map<String, String> config) throws Exception {
         LOGGER.setFilter(line -> !log.add(line.getLevel().getName() + new SimpleFormatter().format(line)));
         container.start(Deployment.of(getClass()).change(List.of(Shop.class, bean), List.of()), config);
@@ -203,17 +192,6 @@ class ConsumerMistakesIT {
     void anIdempotentMethodThatNoSubclassCanOverrideFailsTheDeployment() {
         assertThatThrownBy(() -> start(OutOfReach.class, Map.of()))
                 .hasStackTraceContaining("Make it protected or public");
-    }
-
-    @Test
-    void incomingOnAnInterfaceIsReported() throws Exception {
-        start(OnlyImplementing.class, Map.of());
-
-        assertThat(log)
-                .filteredOn(line -> line.contains("OUTBOX-361"))
-                .singleElement()
-                .asString()
-                .contains("WARNING", "OnlyImplementing.on", "Listener");
     }
 
     @Test
