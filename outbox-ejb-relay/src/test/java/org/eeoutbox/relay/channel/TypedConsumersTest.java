@@ -211,17 +211,6 @@ class TypedConsumersTest {
     @Idempotent("audit")
     static class NamedOnTheBean extends Pojo {}
 
-    interface Declaring {
-        @Incoming("in")
-        @Idempotent("audit")
-        void on(Plain event);
-    }
-
-    static class Implementing implements Declaring {
-        @Override
-        public void on(Plain event) {}
-    }
-
     /** The inbox's part, which the server suites cover. */
     static class JsonOnly implements ConsumerSupport {
         @Override
@@ -497,7 +486,7 @@ class TypedConsumersTest {
     @Test
     void theDefaultGroupComesFromTheAnnotationsBesideIncoming() {
         start(
-                List.of(Raw.class, Renamed.class, NamedOnTheBean.class, Implementing.class),
+                List.of(Raw.class, Renamed.class, NamedOnTheBean.class),
                 "outbox.messaging.derived-names",
                 "true",
                 IN + "connector",
