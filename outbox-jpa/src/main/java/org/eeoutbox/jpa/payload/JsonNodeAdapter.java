@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.POJONode;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
@@ -17,7 +16,7 @@ import jakarta.json.bind.adapter.JsonbAdapter;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.List;
+import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,6 @@ abstract class JsonNodeAdapter<T extends JsonNode> implements JsonbAdapter<T, Js
     /** Created on first use, since most applications that see Jackson fire no node. */
     private static final class Writing {
         static final ObjectMapper MAPPER = new ObjectMapper();
-        static final PayloadInspector WARNINGS = new PayloadInspector(true, false);
     }
 
     private final Class<T> type;
@@ -63,32 +61,10 @@ abstract class JsonNodeAdapter<T extends JsonNode> implements JsonbAdapter<T, Js
         try {
             return Writing.MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            return writable(node).toString();
-        }
-    }
-
-    /** A copy with null for each object that Jackson cannot write. Throwing would fail transactions whose consumers never read it. */
-    private static JsonNode writable(JsonNode node) {
-        if (node.isObject()) {
-            ObjectNode copy = NODES.objectNode();
-            node.fieldNames().forEachRemaining(name -> copy.replace(name, writable(node.get(name))));
-            return copy;
-        }
-        if (node.isArray()) {
-            ArrayNode copy = NODES.arrayNode();
-            node.forEach(element -> copy.add(writable(element)));
-            return copy;
-        }
-        try {
-            Writing.MAPPER.writeValueAsString(node);
-            return node;
-        } catch (JsonProcessingException e) {
-            Object value = node instanceof POJONode pojo ? pojo.getPojo() : node;
-            Writing.WARNINGS.warn(
-                    List.of(
-                            "A JsonNode holds a " + value.getClass().getName()
-                                    + ", which is stored as null. Convert it with ObjectMapper.valueToTree, or add outbox-jackson."));
-            return NODES.nullNode();
+            throw new OutboxPayloadException(
+                    "A JsonNode holds an object that Jackson cannot write without the application's mapper. Convert it with"
+                            + " ObjectMapper.valueToTree, or add outbox-jackson.",
+                    e);
         }
     }
 

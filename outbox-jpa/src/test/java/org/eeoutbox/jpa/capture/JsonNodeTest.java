@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
+import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.Sensitive;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -177,12 +178,19 @@ class JsonNodeTest {
     }
 
     @Test
-    void anObjectThatNeedsAMapperDoesNotFailTheTransaction() {
+    void anObjectThatNeedsAMapperIsRefused() {
         total.putArray("at").add(1).addPOJO(Instant.EPOCH);
 
-        assertThat(serializer.serialize(new Exported(total)))
-                .asString(UTF_8)
-                .contains("{\"total\":42,\"at\":[1,null]}");
+        assertThatThrownBy(() -> serializer.serialize(new Exported(total)))
+                .isInstanceOf(OutboxPayloadException.class)
+                .hasMessageContainingAll("JsonNode", "valueToTree");
+    }
+
+    @Test
+    void anObjectThatNeedsNoMapperIsWritten() {
+        total.putArray("at").add(1).addPOJO(List.of("a"));
+
+        assertThat(serializer.serialize(new Exported(total))).asString(UTF_8).contains("\"at\":[1,[\"a\"]]");
     }
 
     @Test
