@@ -62,7 +62,7 @@ public class TransactionWatch implements Serializable {
             failed = true; // Payara would commit after an Error.
             throw e;
         } catch (Exception e) {
-            // Any other exception is left to the method's own rollback rules.
+            // Any other exception is left to CheckedExceptionRollback and the container, since a @Retry may handle it.
             failed = e instanceof AbortedTransactionException || outcome.rollsBack(e);
             throw e;
         } finally {

@@ -340,9 +340,7 @@ public class CallEndingsTest {
     static boolean canEnd(String signature, Ending ending) {
         boolean plain = signature.startsWith("plain");
         return switch (ending) {
-            case RETURNS, THROWS, THROWS_ERROR -> true;
-            // Without the inbox, a container commits after a checked exception, as its specification demands.
-            case THROWS_CHECKED -> plain || signature.contains("nbox");
+            case RETURNS, THROWS, THROWS_CHECKED, THROWS_ERROR -> true;
             case MARKS_ROLLBACK, COMMIT_FAILS -> !plain;
             case LEAVES_TRANSACTION, LEAVES_TRANSACTION_AND_THROWS -> plain;
             case RETURNS_FAILED_STAGE -> signature.endsWith("Stage");

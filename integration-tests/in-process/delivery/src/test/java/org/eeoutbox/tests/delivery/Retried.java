@@ -45,7 +45,7 @@ public final class Retried {
         }
     }
 
-    /** Its transactions would commit after a checked exception. */
+    /** Has no inbox, so only its container transaction undoes a failed call. */
     @ApplicationScoped
     @Transactional
     public static class Mailer {

@@ -84,6 +84,16 @@ class CallEndingsIT {
     }
 
     @Test
+    void aCheckedExceptionRollsATransactionalMethodBack() throws SQLException {
+        assertSecondCallTakesEffect("bean-checked");
+    }
+
+    @Test
+    void aCheckedExceptionRollsAnEjbBack() throws SQLException {
+        assertSecondCallTakesEffect("ejb-checked");
+    }
+
+    @Test
     void aNackRollsATransactionalMethodBack() throws SQLException {
         assertSecondCallTakesEffect("bean-nack");
     }

@@ -9,6 +9,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -52,6 +53,12 @@ public final class Endings {
         void writeAndFailOnce(Asked event, String consumer, Runnable failure) {
             if (event.consumer().equals(consumer) && write(event.id(), consumer)) {
                 failure.run();
+            }
+        }
+
+        void writeAndThrowOnce(Asked event, String consumer) throws IOException {
+            if (event.consumer().equals(consumer) && write(event.id(), consumer)) {
+                throw new IOException("not yet");
             }
         }
 
@@ -99,6 +106,12 @@ public final class Endings {
 
         @Resource
         TransactionSynchronizationRegistry registry;
+
+        @Incoming("endings")
+        @Transactional
+        public void checked(Asked event) throws IOException {
+            effects.writeAndThrowOnce(event, "bean-checked");
+        }
 
         @Incoming("endings")
         @Transactional

@@ -4,6 +4,7 @@ import jakarta.annotation.Resource;
 import jakarta.ejb.SessionContext;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.Idempotent;
@@ -31,6 +32,11 @@ public class EndingsEjb {
     @Idempotent("ejb-rollback-inbox")
     public void rollbackWithInbox(Asked event) {
         effects.writeAndFailOnce(event, "ejb-rollback-inbox", context::setRollbackOnly);
+    }
+
+    @Incoming("endings")
+    public void checked(Asked event) throws IOException {
+        effects.writeAndThrowOnce(event, "ejb-checked");
     }
 
     @Incoming("endings")

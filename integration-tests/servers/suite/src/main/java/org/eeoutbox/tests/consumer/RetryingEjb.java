@@ -28,7 +28,7 @@ public class RetryingEjb {
         switch (event.consumer()) {
             case "retry-never" -> throw new PermanentFailureException("The event is invalid.");
             case "retry-later" -> throw new RetryAfterException("The service is busy.", Duration.ofMillis(200));
-            // The container would commit after this one, and it wraps the next in an EJBException.
+            // The container passes this one on, and wraps the next in an EJBException.
             case "retry-checked" -> throw new FileNotFoundException("The template is missing.");
             default -> throw new NumberFormatException("The amount is invalid.");
         }
