@@ -143,11 +143,6 @@ public enum RelayLog implements LogMessage {
     /** Such a key is meant for encryption or authentication. */
     IGNORED_SECURITY_KEY(
             251, Level.ERROR, "%s This is a security setting: the connection may be unencrypted or unauthenticated."),
-    /** A consumer's class is no bean. */
-    NO_BEAN(
-            261,
-            Level.WARNING,
-            "The class %s has an @Incoming method but receives nothing, since %s. If it is meant to be unused, mark it @Vetoed."),
     /** The application lists a store. */
     STORE_ADDED(270, Level.INFO, "Store '%s' was added."),
     /** A listed store's database fails or hangs. */

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.relay.PendingLogMessage;
-import org.eeoutbox.relay.RelayLog;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,63 +33,79 @@ public final class UndiscoveredConsumers {
 
     private static final String INCOMING = "Lorg/eclipse/microprofile/reactive/messaging/Incoming;";
 
-    private final Set<Class<?>> consumers = new HashSet<>();
+    private static final String NO_BEAN =
+            "The class %s has an @Incoming method but would receive nothing, since %s. If it is meant to be unused, mark it @Vetoed.";
 
-    /** Records an enabled bean as a consumer if the given method has {@code @Incoming}. */
+    private final Set<Class<?>> consumers = new HashSet<>();
+    private final Set<Class<?>> beans = new HashSet<>();
+
+    /** Records an enabled bean, and that it is a consumer if the given method has {@code @Incoming}. */
     public synchronized void add(Class<?> bean, Method method) {
+        // A container need not list an overridden method, so any bean may be the subclass of a consumer.
+        beans.add(bean);
         if (isIncoming(method) && !ApplicationLoader.isOfAnother(UndiscoveredConsumers.class, bean.getClassLoader())) {
             consumers.add(bean);
         }
     }
 
-    /**
-     * Returns a warning for each class that has an {@code @Incoming} method but is not a bean. To be called once all
-     * beans are known.
-     */
-    public synchronized List<PendingLogMessage> notices() {
+    /** Returns a sentence for each class that has an {@code @Incoming} method but is not a bean. To be called once all beans are known. */
+    public synchronized List<String> problems() {
         Map<String, ArchiveClasses> archives = new TreeMap<>();
         consumers.stream()
                 .flatMap(consumer -> ArchiveClasses.of(consumer).stream())
                 .forEach(archive -> archives.put(archive.root(), archive));
         return archives.values().stream()
                 .flatMap(archive -> candidates(archive).stream())
-                .filter(type -> consumers.stream().noneMatch(type::isAssignableFrom))
+                .filter(type -> beans.stream().noneMatch(type::isAssignableFrom))
                 .sorted(Comparator.comparing(Class::getName))
-                .flatMap(type ->
-                        mistake(type)
-                                .map(text -> PendingLogMessage.of(RelayLog.NO_BEAN, type.getName(), text))
-                                .stream())
+                .flatMap(type -> mistake(type).map(text -> NO_BEAN.formatted(type.getName(), text)).stream())
                 .toList();
     }
 
-    /**
-     * Loads an archive's classes that have an {@code @Incoming} method. Read errors are ignored, since only a warning
-     * depends on the result.
-     */
+    /** Loads an archive's concrete classes that declare or inherit an {@code @Incoming} method. An unreadable archive has none. */
     private static List<Class<?>> candidates(ArchiveClasses archive) {
-        List<Class<?>> found = new ArrayList<>();
+        Set<Class<?>> found = new HashSet<>();
         try {
-            for (String name : archive.containing(INCOMING)) {
-                consumerClass(name, archive.member().getClassLoader()).ifPresent(found::add);
-            }
+            collect(archive, INCOMING, UndiscoveredConsumers::declaresConsumer, found);
         } catch (IOException | RuntimeException e) {
             Log.named("org.eeoutbox.consumer").log(System.Logger.Level.DEBUG, "Cannot read " + archive.root(), e);
         }
-        return found;
+        return found.stream()
+                .filter(type -> !Modifier.isAbstract(type.getModifiers()))
+                .toList();
     }
 
-    private static Optional<Class<?>> consumerClass(String name, ClassLoader loader) {
+    /** Adds the matching classes whose files contain a text, and the subclasses of those that are abstract. */
+    private static void collect(ArchiveClasses archive, String text, Predicate<Class<?>> matches, Set<Class<?>> found)
+            throws IOException {
+        for (String name : archive.containing(text)) {
+            Class<?> type = load(name, archive.member().getClassLoader())
+                    .filter(matches)
+                    .orElse(null);
+            if (type != null && found.add(type) && Modifier.isAbstract(type.getModifiers())) {
+                collect(archive, name.replace('.', '/'), type::isAssignableFrom, found);
+            }
+        }
+    }
+
+    /** Empty for a class that no annotation could make a bean. */
+    private static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(name, false, loader);
-            // getDeclaredConstructors() resolves the parameter types here, where a missing class is caught.
-            return !Modifier.isAbstract(type.getModifiers())
-                            && type.getDeclaredConstructors().length > 0
-                            && Stream.of(type.getDeclaredMethods()).anyMatch(UndiscoveredConsumers::isIncoming)
-                    ? Optional.of(type)
-                    : Optional.empty();
+            // These resolve the parameter types here, where a missing class is caught.
+            int members = type.getDeclaredConstructors().length + type.getDeclaredMethods().length;
+            return members == 0 || type.isAnonymousClass() || type.isLocalClass()
+                    ? Optional.empty()
+                    : Optional.of(type);
         } catch (ClassNotFoundException | LinkageError needsAnAbsentLibrary) {
             return Optional.empty();
         }
+    }
+
+    /** An interface's abstract method makes no consumer. */
+    private static boolean declaresConsumer(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods())
+                .anyMatch(method -> isIncoming(method) && (!type.isInterface() || method.isDefault()));
     }
 
     /**

@@ -21,12 +21,11 @@ import org.eeoutbox.internal.host.DeploymentReport;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.LibertyDeployment;
 import org.eeoutbox.internal.host.Packaging;
-import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.consumer.UndiscoveredConsumers;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Fails a deployment that would store events although no EJB starts its relay, and warns of consumers that are no beans.
+ * Fails a deployment that would store events although no EJB starts its relay, or that has consumers which are no beans.
  * A container service; not for use by applications.
  * Names no class that needs the EJB API, which the runtime may lack.
  */
@@ -90,11 +89,11 @@ public class RelayExtension implements Extension {
     }
 
     void check(@Observes AfterBeanDiscovery discovery) {
+        Problems problems = DeploymentReport.of(discovery, RelayExtension.class).problems();
         // Not in the test kit, where each test chooses its beans.
         if (outboxes.contains(OWN)) {
-            undiscovered.notices().forEach(PendingLogMessage::log);
+            undiscovered.problems().forEach(problems::add);
         }
-        Problems problems = DeploymentReport.of(discovery, RelayExtension.class).problems();
         if (HostLoaders.of(RelayExtension.class).isPresent() && hasWarRelay()) {
             problems.add("The EAR has outbox-ejb-relay twice, with"
                     + " and without the classifier 'ear'. Keep outbox-starter-ear as the only starter, and exclude"

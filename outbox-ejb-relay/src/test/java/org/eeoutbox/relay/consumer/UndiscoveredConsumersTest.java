@@ -63,20 +63,27 @@ class UndiscoveredConsumersTest {
         void on(String event) {}
     }
 
+    abstract static class Refinement extends Template {}
+
+    static class UnscopedHeir extends Refinement {
+        Template anonymous() {
+            return new Template() {};
+        }
+    }
+
     @Test
     void onlyClassesThatAreNoBeansByMistakeAreNamed() throws NoSuchMethodException {
         UndiscoveredConsumers consumers = new UndiscoveredConsumers();
         consumers.add(Scoped.class, Base.class.getDeclaredMethod("on", String.class));
 
-        Map<String, String> named = consumers.notices().stream()
-                .filter(notice ->
-                        notice.parts().get(0).toString().startsWith(getClass().getName()))
-                .collect(Collectors.toMap(
-                        notice -> notice.parts().get(0).toString(),
-                        notice -> notice.message().format(notice.parts().toArray())));
+        Map<String, String> named = consumers.problems().stream()
+                .filter(problem -> problem.contains(getClass().getName()))
+                .collect(Collectors.toMap(problem -> problem.split(" ", -1)[2], problem -> problem));
 
-        assertThat(named).containsOnlyKeys(Unscoped.class.getName(), WithoutInject.class.getName());
-        assertThat(named.get(Unscoped.class.getName())).contains("OUTBOX-261", "Add @ApplicationScoped");
+        assertThat(named)
+                .containsOnlyKeys(
+                        Unscoped.class.getName(), WithoutInject.class.getName(), UnscopedHeir.class.getName());
+        assertThat(named.get(Unscoped.class.getName())).contains("Add @ApplicationScoped", "@Vetoed");
         assertThat(named.get(WithoutInject.class.getName())).contains("Add @Inject");
     }
 

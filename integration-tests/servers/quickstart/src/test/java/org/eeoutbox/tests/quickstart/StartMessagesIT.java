@@ -13,12 +13,15 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
+import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the start says about a beginner's mistakes, and about the server's private names. */
@@ -40,28 +43,45 @@ class StartMessagesIT {
         "PAYARA_SERVER, PAYARA_CLASS_LOADING " + PAYARA,
         "GLASSFISH, " + PAYARA
     })
-    void theGuardsFindTheirNamesAndAConsumerWithoutAScopeIsNamed(Server server, String guards) throws Exception {
+    void theGuardsFindTheirNames(Server server, String guards) throws Exception {
         War war = War.copy(GettingStarted.LOCAL_WAR, directory)
-                .withClass(Unscoped.class)
                 .withClass(GuardLog.class)
                 // An archive with an extension needs it to remain a bean archive.
                 .withFile("WEB-INF/beans.xml", "")
                 .withResource("META-INF/services/jakarta.enterprise.inject.spi.Extension", GuardLog.class.getName());
 
         server.run(war.path(), directory, (uri, log) -> {
-            // The only warning. Some servers write its text on a line of its own.
-            new ShopClient(uri.resolve("shop/api/")).assertDeliversWithWarnings(log, "org.eeoutbox.relay");
+            ShopClient.assertDelivers(uri, log);
             String text = Files.readString(log, ISO_8859_1);
-            assertThat(text.lines().filter(line -> line.contains("OUTBOX-261")))
-                    .singleElement()
-                    .asString()
-                    .contains(Unscoped.class.getName(), "Add @ApplicationScoped");
             assertThat(CHECKED.matcher(text)
                             .results()
                             .map(found -> found.group(1))
                             .distinct())
                     .containsExactlyInAnyOrder(guards.split(" "));
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYARA_MICRO", "WILDFLY", "LIBERTY"})
+    void aConsumerWithoutAScopeFailsTheDeployment(Server kind) throws Exception {
+        Path war = War.copy(GettingStarted.LOCAL_WAR, directory)
+                .withClass(Unscoped.class)
+                .path();
+        try (AppServer server =
+                switch (kind) {
+                    case WILDFLY -> WildFly.in(directory).start();
+                    case LIBERTY -> Server.liberty(directory, xml -> xml).start();
+                    default ->
+                        PayaraMicro.builder()
+                                .quickStart()
+                                .directory(directory.resolve("server"))
+                                .autodeploy()
+                                .start();
+                }) {
+            assertThat(server.tryDeploy(war)).isFalse();
+            assertThat(server.awaitLog(0, "The class .*Unscoped has an @Incoming method.*"))
+                    .contains("Add @ApplicationScoped");
+        }
     }
 
     @Test
