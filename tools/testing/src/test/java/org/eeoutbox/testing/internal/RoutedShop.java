@@ -75,6 +75,13 @@ public final class RoutedShop {
         }
     }
 
+    public static class DefaultingResolver extends Resolver {
+        @Override
+        public String resolveCurrentTenantIdentifier() {
+            return Optional.ofNullable(TENANT.get()).orElse("default");
+        }
+    }
+
     public static class Router extends AbstractDataSourceBasedMultiTenantConnectionProviderImpl<String> {
         private static final long serialVersionUID = 1L;
 

@@ -147,9 +147,20 @@ class RoutedShopIT {
     }
 
     @Test
+    void withoutTheBeanAnIdempotentConsumerFailsTheDeployment() {
+        Map<String, String> config =
+                Map.of("hibernate.tenant_identifier_resolver", RoutedShop.DefaultingResolver.class.getName());
+
+        assertThatThrownBy(() -> deploy(config, List.of(), List.of(ShopTenants.class)))
+                .hasStackTraceContaining("has a tenant resolver")
+                .hasStackTraceContaining("[billing, ids, messages]")
+                .hasStackTraceContaining("org.eeoutbox.spi.Tenants");
+    }
+
+    @Test
     void withoutTheBeanADatabaseWithoutARelayIsRefused() throws Exception {
         new Schema(acme.source(), Schema.Mode.CREATE, TableNames.DEFAULT).dialect();
-        deploy(Map.of(), List.of(), List.of(ShopTenants.class));
+        deploy(Map.of(), List.of(), List.of(ShopTenants.class, Consumers.class));
 
         assertThatThrownBy(() -> append("acme", order())).hasStackTraceContaining("no relay has registered");
         append("globex", order());

@@ -27,6 +27,7 @@ record Setup(Style style, Set<Option> options) {
     enum Option {
         KAFKA,
         NO_BEAN,
+        NO_CONSUMERS,
         NO_DEFAULT_TENANT,
         TIMERS
     }
@@ -140,6 +141,9 @@ record Setup(Style style, Set<Option> options) {
         }
         if (!options.contains(Option.NO_BEAN)) {
             classes.addAll(style.beans());
+        }
+        if (options.contains(Option.NO_CONSUMERS)) {
+            classes.remove(Consumers.class);
         }
         if (options.contains(Option.TIMERS)) {
             classes.addAll(List.of(Timers.class, Clock.class));

@@ -20,7 +20,7 @@ interface TenantContract {
     Application app();
 
     @Test
-    default void eachInvoiceIsWrittenToTheTenantOfItsEvent() throws IOException {
+    default void eachInvoiceIsWrittenToTheTenantOfItsEvent() {
         long order = app().newOrder();
 
         app().place("acme", order, 1);
@@ -28,7 +28,6 @@ interface TenantContract {
         app().place("acme", order, 3);
 
         app().awaitInvoices(order, "acme 1", "acme 3", "globex 2");
-        assertThat(app().log()).noneMatch(line -> line.contains("OUTBOX-170"));
     }
 
     /** The transaction is already committing when it is suspended for {@code Tenants.storeOf}. */

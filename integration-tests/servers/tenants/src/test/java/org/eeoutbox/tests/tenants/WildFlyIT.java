@@ -1,10 +1,12 @@
 package org.eeoutbox.tests.tenants;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.eeoutbox.tests.tenants.Application.await;
 import static org.eeoutbox.tests.tenants.Setup.Option.KAFKA;
 import static org.eeoutbox.tests.tenants.Setup.Option.NO_BEAN;
+import static org.eeoutbox.tests.tenants.Setup.Option.NO_CONSUMERS;
 import static org.eeoutbox.tests.tenants.Setup.Option.NO_DEFAULT_TENANT;
 
 import java.io.IOException;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hibernate's three styles, one deployment after the other. */
 class WildFlyIT {
@@ -84,15 +88,11 @@ class WildFlyIT {
         }
     }
 
+    /** It only publishes, so it deploys. */
     @Nested
     class WithoutBean extends Deployed {
         WithoutBean() {
-            super(server, Style.DATABASE, NO_BEAN);
-        }
-
-        @Test
-        void theDeploymentIsWarned() throws IOException {
-            assertWarned(app());
+            super(server, Style.DATABASE, KAFKA, NO_BEAN, NO_CONSUMERS);
         }
 
         @Test
@@ -106,16 +106,17 @@ class WildFlyIT {
         }
     }
 
-    @Nested
-    class WithoutBeanOrDefault extends Deployed {
-        WithoutBeanOrDefault() {
-            super(server, Style.COLUMN, NO_BEAN, NO_DEFAULT_TENANT);
-        }
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void consumersWithoutTheBeanFailTheDeployment(boolean hasDefault) throws IOException {
+        Setup setup =
+                hasDefault ? Setup.of(Style.DATABASE, NO_BEAN) : Setup.of(Style.COLUMN, NO_BEAN, NO_DEFAULT_TENANT);
+        int from = server.process.logText().length();
 
-        @Test
-        void theDeploymentIsWarned() throws IOException {
-            assertWarned(app());
-        }
+        assertThatIOException().isThrownBy(() -> new Application("Refused-" + hasDefault, server, setup));
+
+        assertThat(server.process.awaitLog(from, "'shop' has a tenant resolver.*"))
+                .contains("[billing, importing]", "org.eeoutbox.spi.Tenants");
     }
 
     /** The requests of its README, on the server's own database. */
@@ -158,13 +159,5 @@ class WildFlyIT {
         private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
             return Http.client().send(request.build(), HttpResponse.BodyHandlers.ofString());
         }
-    }
-
-    private static void assertWarned(Application app) throws IOException {
-        assertThat(app.log())
-                .filteredOn(line -> line.contains("OUTBOX-170"))
-                .singleElement()
-                .asString()
-                .contains("WARN", "'shop' has a tenant resolver", "[billing, importing]", "org.eeoutbox.spi.Tenants");
     }
 }

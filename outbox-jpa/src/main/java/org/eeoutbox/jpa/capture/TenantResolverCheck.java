@@ -5,6 +5,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
@@ -15,17 +16,17 @@ import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Warns at deployment if consumers cannot choose Hibernate's tenant. Hibernate asks its resolver once, when the persistence
+ * Fails the deployment if consumers cannot choose Hibernate's tenant. Hibernate asks its resolver once, when the persistence
  * context is opened, and the inbox opens it before the consumer's first line.
  */
 @NullMarked
 @ApplicationScoped
-public class TenantAdvice {
+public class TenantResolverCheck {
 
     private static final System.Logger LOG = Log.named("org.eeoutbox.inbox");
 
     void startInWar(@Observes Startup startup, CaptureDeployment deployment, HostModule host) {
-        if (HostLoaders.of(TenantAdvice.class).isEmpty()) {
+        if (HostLoaders.of(TenantResolverCheck.class).isEmpty()) {
             check(deployment.persistenceUnit(), host);
         }
     }
@@ -33,7 +34,8 @@ public class TenantAdvice {
     /** An EAR's startup observers run outside its modules, where the EntityManager must not be used. */
     @Produces
     static ModuleStart startInEjbJar(CaptureDeployment deployment, HostModule host) {
-        return () -> HostLoaders.of(TenantAdvice.class).ifPresent(loader -> check(deployment.persistenceUnit(), host));
+        return () -> HostLoaders.of(TenantResolverCheck.class)
+                .ifPresent(loader -> check(deployment.persistenceUnit(), host));
     }
 
     private static void check(PersistenceUnit unit, HostModule host) {
@@ -45,12 +47,11 @@ public class TenantAdvice {
                 .sorted()
                 .toList();
         if (!consumers.isEmpty() && hasResolver(unit, host)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "OUTBOX-170 The persistence unit '" + unit.name() + "' has a tenant resolver, but the application"
+            throw new OutboxConfigurationException(
+                    "The persistence unit '" + unit.name() + "' has a tenant resolver, but the application"
                             + " has no bean of type " + Tenants.class.getName() + ". The inbox opens the persistence"
                             + " context before the @Idempotent consumers " + consumers + " are called, so a tenant that"
-                            + " they set comes too late: they write to the resolver's default tenant, or fail if it has"
+                            + " they set would come too late: they would write to the resolver's default tenant, or fail if it has"
                             + " none. Add that bean; see docs/topics/tenants.md.");
         }
     }
