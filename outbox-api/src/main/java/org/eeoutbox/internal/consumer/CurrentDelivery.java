@@ -64,16 +64,15 @@ public record CurrentDelivery(
     }
 
     /**
-     * Finds the consumer that this thread is calling with an event.
+     * Finds the call in which this thread is delivering an event.
      *
      * @param event compared by identity, or by value if it is a record
      * @return empty if this thread delivers no event, or another one
      */
     @SuppressWarnings("ReferenceEquality") // Another class may compare only ids.
-    public static Optional<ConsumerSignature> consumerOf(Object event) {
+    public static Optional<CurrentDelivery> handling(Object event) {
         return Optional.ofNullable(CURRENT.get())
-                .filter(call -> event == call.payload || (event instanceof Record && event.equals(call.payload)))
-                .map(CurrentDelivery::signature);
+                .filter(call -> event == call.payload || (event instanceof Record && event.equals(call.payload)));
     }
 
     /**

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxConfigurationException;
@@ -95,7 +94,6 @@ public class Capture implements Outbox {
     @Inject
     private CaptureDeployment deployment;
 
-    private final Set<String> repeatingConsumers = ConcurrentHashMap.newKeySet();
     private CommitGuard guard;
 
     private TransactionSynchronizationRegistry registry;
@@ -204,26 +202,28 @@ public class Capture implements Outbox {
             classSettings.checkAtFire(type);
             OutboxMessage message = payloads.message(type, event);
             type.idAccessor().checkAssigned(message.aggregateId(), event.getClass());
+            CurrentDelivery.handling(event).ifPresent(delivery -> refuseLoop(delivery, message, type.channel()));
             add(message, call);
-            CurrentDelivery.consumerOf(event).ifPresent(consumer -> warnIfConsumedAgain(consumer, type));
         } catch (Throwable e) {
             refused(type.type(), e);
             throw e;
         }
     }
 
-    /** A consumer may pass its event on to another channel. On its own channel, the event comes back. */
-    private void warnIfConsumedAgain(ConsumerSignature consumer, EventType type) {
-        String method = consumer.beanClass().getName() + "." + consumer.method().getName();
-        if (consumer.channels().contains(type.channel()) && repeatingConsumers.add(method)) {
-            CaptureDeployment.LOG.log(
-                    System.Logger.Level.WARNING,
-                    "OUTBOX-109 The consumer {0} has fired the event {1} that it is handling. That stores a new event, so"
-                            + " all consumers of the channel {2} get it again, until this one stops firing it. To reach"
-                            + " an observer, fire a class that is not @Outboxed. This is logged once for each consumer.",
-                    method,
-                    type.type(),
-                    type.channel());
+    /** A consumer may pass its event on to another channel, as another type, or for later. Otherwise it would loop forever. */
+    private static void refuseLoop(CurrentDelivery delivery, OutboxMessage message, String channel) {
+        ConsumerSignature consumer = delivery.signature();
+        boolean delayed = message.availableAt().filter(Instant.now()::isBefore).isPresent();
+        boolean retyped = delivery.metadata()
+                .attribute("type")
+                .filter(type -> !type.equals(message.type()))
+                .isPresent();
+        if (consumer.channels().contains(channel) && !delayed && !retyped) {
+            throw new OutboxMessageException("The consumer "
+                    + consumer.beanClass().getName() + "." + consumer.method().getName()
+                    + " has fired the event " + message.type() + " that it is handling. Its channel '" + channel
+                    + "' would deliver that to it again, in an endless loop. To reach an observer, fire a class that"
+                    + " is not @Outboxed. To be called again later, throw a RetryAfterException.");
         }
     }
 
