@@ -63,6 +63,55 @@ public final class KnownKeys {
         return strangers;
     }
 
+    /**
+     * Finds the evident misspellings in the application's own files. Any other unknown key may be the application's own
+     * setting, or be meant for another application.
+     *
+     * @param config the application's configuration
+     * @param loader the application's
+     * @return one sentence for each, with the key that was meant; usually empty
+     */
+    public static List<String> misspellings(Config config, ClassLoader loader) {
+        ConfigKeys keys = new ConfigKeys(config);
+        OwnKeys own = new OwnKeys(keys, loader);
+        List<String> misspellings = new ArrayList<>();
+        for (String name : keys.names()) {
+            ConfigKey key = ConfigKey.of(name);
+            if (!own.contains(name) || key.isVariable() || isKnown(key) || InvisibleCharacters.isDamaged(name)) {
+                continue;
+            }
+            String meant = correction(name).orElse(null);
+            if (meant != null && !keys.rawInEffect(name).orElse("").isBlank() && !isInAnExpression(name, keys)) {
+                misspellings.add(
+                        "The configuration key '" + name + "' is unknown, so its value would be ignored. Write '"
+                                + meant + "' instead, or remove the key.");
+            }
+        }
+        return misspellings;
+    }
+
+    /** Finds the known key of which a key is a typo. The name of its channel or consumer stays as it is written. */
+    private static Optional<String> correction(String key) {
+        List<String> candidates = new ArrayList<>(GENERAL_KEYS);
+        for (Setting setting : SETTINGS) {
+            int placeholder = setting.key().indexOf('<');
+            if (placeholder < 0) {
+                candidates.add(setting.key());
+                continue;
+            }
+            String rest = ConfigKey.of(key)
+                    .afterTypoOf(setting.key().substring(0, placeholder))
+                    .map(ConfigKey::text)
+                    .orElse("");
+            for (int end = rest.indexOf('.'); end > 0; end = rest.indexOf('.', end + 1)) {
+                candidates.add(setting.key(rest.substring(0, end)));
+            }
+        }
+        return candidates.stream()
+                .filter(known -> Spelling.isTypoOf(key, known))
+                .findFirst();
+    }
+
     private static boolean isMistake(String key, ConfigKeys keys) {
         if (isListEntry(key, keys)) {
             return false;

@@ -2,7 +2,10 @@ package org.eeoutbox.relay.channel;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -13,7 +16,11 @@ import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.KafkaHostVerification;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.OwnKeys;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
+import org.eeoutbox.internal.config.Spelling;
+import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.log.LogMessage;
 import org.eeoutbox.relay.RelayLog;
 import org.eeoutbox.relay.consumer.ConsumerLog;
@@ -42,12 +49,16 @@ record KeyChecks(DeploymentFacts facts) {
     private static final String STRICT = Setting.MESSAGING_STRICT.key();
 
     KeyAudit audit() {
+        return new KeyAudit(facts.config(), channelNames());
+    }
+
+    private Set<String> channelNames() {
         Set<String> names = new TreeSet<>(Channels.configured(facts.config()));
         facts.events().forEach(event -> names.add(Channels.of(event, facts.config())));
         facts.eventsOfOthers().forEach(event -> names.add(Channels.of(event, facts.config())));
         names.addAll(facts.consumers().channels());
         names.addAll(facts.users().keySet());
-        return new KeyAudit(facts.config(), names);
+        return names;
     }
 
     /**
@@ -65,13 +76,18 @@ record KeyChecks(DeploymentFacts facts) {
     }
 
     /**
-     * Logs the keys that have no effect in a refined plan.
+     * Reports the keys that have no effect in a refined plan.
      *
      * @param wholeApplication false in the test kit, where a test may leave out the beans that use a channel
      * @return those under {@code mp.messaging}
-     * @throws OutboxConfigurationException instead, if the application asks for that
+     * @throws OutboxConfigurationException for an evident misspelling or an ignored security key, and for any such key if the application asks for that
      */
     List<IgnoredKey> report(DeploymentPlan plan, boolean wholeApplication) {
+        OwnKeys own = new OwnKeys(new ConfigKeys(facts.config()), ApplicationLoader.of(KeyChecks.class));
+        Problems refused = new Problems();
+        if (wholeApplication) {
+            misspeltChannels(plan, own).forEach(refused::add);
+        }
         logUnreadSettings(plan);
         List<ChannelProperties> connected = plan.channels().values().stream()
                 .flatMap(each -> each.attributes(facts.config()))
@@ -90,6 +106,16 @@ record KeyChecks(DeploymentFacts facts) {
                     ignored.stream().map(IgnoredKey::message).collect(Collectors.joining(" ")) + " The deployment fails"
                             + " because '" + STRICT + "' is set. Correct or remove each key.");
         }
+        for (IgnoredKey each : ignored) {
+            // A test may leave out the beans of a channel with a similar name.
+            if (wholeApplication && each.isRefused(own)) {
+                refused.add(each.message() + " Correct or remove the key."
+                        + (each.kind() == IgnoredKey.Kind.SECURITY
+                                ? " The connection could be unencrypted or unauthenticated."
+                                : ""));
+            }
+        }
+        refused.throwIfAny();
         if (wholeApplication) {
             warnOfUnverifiedHosts(connected);
         }
@@ -116,6 +142,31 @@ record KeyChecks(DeploymentFacts facts) {
         if (!unverified.isEmpty()) {
             UNVERIFIED_HOSTS.log(KafkaHostVerification.ATTRIBUTE, unverified);
         }
+    }
+
+    /** Describes the {@code outbox.} keys of the application's own files in which a channel's name has a typo. */
+    private List<String> misspeltChannels(DeploymentPlan plan, OwnKeys own) {
+        Map<Setting, Collection<String>> readFor = new LinkedHashMap<>();
+        Setting.below("outbox.consumer.<")
+                .forEach(each -> readFor.put(each, RetrySettings.scopes(each, plan.consumers())));
+        Setting.below("outbox.channel.<").forEach(each -> readFor.put(each, plan.relayed()));
+        ConfigKeys keys = new ConfigKeys(facts.config());
+        Set<String> channels = channelNames();
+        List<String> problems = new ArrayList<>();
+        readFor.forEach((setting, names) -> {
+            for (ConfigKey key : keys.unread(setting, names)) {
+                String written = setting.nameIn(key.text()).orElse("");
+                if (own.contains(key.text()) && !channels.contains(written)) {
+                    names.stream()
+                            .filter(name -> Spelling.isTypoOf(written, name))
+                            .findFirst()
+                            .ifPresent(name -> problems.add(
+                                    "'" + key.text() + "' has no effect, since the application has no '" + written
+                                            + "'. Write '" + setting.key(name) + "' instead, or remove the key."));
+                }
+            }
+        });
+        return problems;
     }
 
     private void logUnreadSettings(DeploymentPlan plan) {

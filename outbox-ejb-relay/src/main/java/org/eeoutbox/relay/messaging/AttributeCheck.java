@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.config.ConfigKey;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
+import org.eeoutbox.relay.messaging.IgnoredKey.Refusal;
 import org.eeoutbox.spi.broker.KnownAttributes;
 
 /**
@@ -18,8 +19,9 @@ import org.eeoutbox.spi.broker.KnownAttributes;
  * @param read sorted
  * @param opposite those that only channels of the other direction read
  * @param complete whether any other attribute is ignored
+ * @param shared whether they are those of a connector
  */
-record AttributeCheck(String connector, Set<String> read, Set<String> opposite, boolean complete) {
+record AttributeCheck(String connector, Set<String> read, Set<String> opposite, boolean complete, boolean shared) {
 
     /** Reactive Messaging reads these for every connector. */
     private static final List<String> COMMON =
@@ -33,15 +35,16 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
 
     static AttributeCheck ofChannel(String connector, KnownAttributes known, boolean incoming) {
         return incoming
-                ? new AttributeCheck(connector, withCommon(known.incoming()), known.outgoing(), known.complete())
-                : new AttributeCheck(connector, withCommon(known.outgoing()), known.incoming(), known.complete());
+                ? new AttributeCheck(connector, withCommon(known.incoming()), known.outgoing(), known.complete(), false)
+                : new AttributeCheck(
+                        connector, withCommon(known.outgoing()), known.incoming(), known.complete(), false);
     }
 
     /** The list has one entry for each channel of the connector. */
     static AttributeCheck ofConnector(String connector, List<KnownAttributes> known) {
         Set<String> read = withCommon(known.get(0).outgoing());
         read.addAll(known.get(0).incoming());
-        return new AttributeCheck(connector, read, Set.of(), known.stream().allMatch(KnownAttributes::complete));
+        return new AttributeCheck(connector, read, Set.of(), known.stream().allMatch(KnownAttributes::complete), true);
     }
 
     private static Set<String> withCommon(Collection<String> attributes) {
@@ -67,29 +70,49 @@ record AttributeCheck(String connector, Set<String> read, Set<String> opposite, 
         boolean evident = typo.filter(
                         name -> misdirected || Spelling.words(name).size() > 1)
                 .isPresent();
-        if (!complete && !evident) {
+        if (!complete && !evident && !isKafkaTlsSwitch(attribute)) {
             return Optional.empty();
         }
         String dotted = ConfigKey.dotted(attribute);
         String nearest = typo.orElseGet(() -> nearest(dotted));
         String prefix = key.text().substring(0, key.text().length() - attribute.length());
         boolean similar = typo.isPresent() || Spelling.isSimilar(dotted, nearest);
+        Kind kind = kindOf(similar ? attribute + " " + nearest : attribute);
         return Optional.of(new IgnoredKey(
                 key.text(),
-                kindOf(similar ? attribute + " " + nearest : attribute),
+                kind,
                 connector
                         + (misdirected ? " reads it only on channels of the other direction." : " does not read it.")
                         + (similar ? " Did you mean '" : " The closest key is '")
                         + prefix
                         + key.spell(nearest)
-                        + (similar ? "'?" : "'.")));
+                        + (similar ? "'?" : "'."),
+                typo.isPresent() ? Refusal.ALWAYS : refusal(kind, dotted)));
+    }
+
+    /** Decides about an attribute that is no typo. */
+    private Refusal refusal(Kind kind, String attribute) {
+        if (kind != Kind.SECURITY) {
+            return Refusal.NEVER;
+        }
+        List<String> words = Spelling.words(attribute);
+        if (TLS_SWITCH.containsAll(words)) {
+            return Refusal.ALWAYS;
+        }
+        // Another application's plug-in may read a connector's key, and its channel's name may begin like this one's.
+        boolean mayBeOfAnother = shared
+                || kindOf(words.get(0)) != Kind.SECURITY
+                || names().anyMatch(name -> String.join(".", words).endsWith("." + name.replace('-', '.')));
+        return mayBeOfAnother ? Refusal.IN_OWN_FILE : Refusal.ALWAYS;
     }
 
     /** By its letters, {@code ssl.enabled} is closest to {@code enabled}, which would switch the channel off. */
     private String nearest(String attribute) {
-        return read.contains(KAFKA_PROTOCOL) && TLS_SWITCH.containsAll(Spelling.words(attribute))
-                ? KAFKA_PROTOCOL
-                : Spelling.nearest(attribute, names().toList());
+        return isKafkaTlsSwitch(attribute) ? KAFKA_PROTOCOL : Spelling.nearest(attribute, names().toList());
+    }
+
+    private boolean isKafkaTlsSwitch(String attribute) {
+        return read.contains(KAFKA_PROTOCOL) && TLS_SWITCH.containsAll(Spelling.words(attribute));
     }
 
     /** The usual spelling comes before those that a connector accepts besides. */

@@ -27,6 +27,7 @@ import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Spelling;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.relay.messaging.IgnoredKey.Kind;
+import org.eeoutbox.relay.messaging.IgnoredKey.Refusal;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.broker.BrokerBinding;
 import org.eeoutbox.spi.broker.KnownAttributes;
@@ -233,7 +234,12 @@ public final class KeyAudit {
         for (String prefix : ofOutbox) {
             Optional<ConfigKey> attribute = key.afterTypoOf(prefix);
             if (attribute.isPresent() && !isReadAs(key, prefix + attribute.get().text())) {
-                return misplaced(prefix).check(key, attribute.get());
+                String written = key.text()
+                        .substring(
+                                0, key.text().length() - attribute.get().text().length());
+                boolean twoChannels = mentionsConnector(written) && mentionsConnector(prefix);
+                return misplaced(prefix, twoChannels ? Refusal.NEVER : Refusal.IN_OWN_FILE)
+                        .check(key, attribute.get());
             }
         }
         return Optional.empty();
@@ -399,10 +405,15 @@ public final class KeyAudit {
     }
 
     private static Rule misplaced(String intendedPrefix) {
+        return misplaced(intendedPrefix, Refusal.IN_OWN_FILE);
+    }
+
+    private static Rule misplaced(String intendedPrefix, Refusal refusal) {
         return (key, attribute) -> Optional.of(new IgnoredKey(
                 key.text(),
                 AttributeCheck.kindOf(attribute.text()),
-                "did you mean '" + key.spell(intendedPrefix + attribute.text()) + "'?"));
+                "did you mean '" + key.spell(intendedPrefix + attribute.text()) + "'?",
+                refusal));
     }
 
     private static boolean isConnectorKey(ConfigKey key) {

@@ -104,7 +104,12 @@ public class CaptureDeployment {
         Problems problems = report.problems();
         ClassLoader loader = ApplicationLoader.of(CaptureDeployment.class);
         config = ConfigProvider.getConfig(loader);
-        KnownKeys.strangers(config).forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
+        List<String> misspellings = KnownKeys.misspellings(config, loader);
+        misspellings.forEach(problems::add);
+        if (misspellings.isEmpty()) {
+            KnownKeys.strangers(config)
+                    .forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
+        }
         problems.attempt(() -> DefaultsKey.check(config));
         problems.attempt(
                 () -> Mistake.refuse(new UnsetVariables(config).inSettings().values()));

@@ -352,7 +352,7 @@ class MessagingKeysTest {
         String settings = "out.orders.connector=" + connector + " " + written + "=s3cret"
                 + (connector.matches(".*(jms|amqp)") ? " in.orders-loopback.connector=" + connector : "");
 
-        assertThat(ignored(withDerivedNames("orders", settings, WAR)))
+        assertThat(audited(withDerivedNames("orders", settings, WAR)))
                 .singleElement()
                 .satisfies(ignored -> {
                     assertThat(ignored.key()).isEqualTo(key(written));
@@ -376,9 +376,6 @@ class MessagingKeysTest {
             orders-v1   | out.orders-v2.connector=outbox-kafka                                                              | no event and no consumer
             orders-a    | out.orders-b.connector=outbox-kafka                                                               | no event and no consumer
             orders2024  | out.orders2025.connector=outbox-kafka                                                             | no event and no consumer
-            orders      | out.borders.connector=outbox-kafka out.borders.linger-ms=0                                        | borders.linger.ms
-            orders      | out.orders.connector=outbox-kafka out.orders.interceptor.classes=com.acme.I out.orders.topics=t   | other direction
-            orders      | out.orders.connector=outbox-kafka out.orders.interceptor.classes=com.acme.I out.orders.client-id=t | orders.client.id
             shop.orders | out."shop.orders".connector=outbox-kafka out.shop.orders.topic=t                                  | "shop.orders".topic
             """)
     void theseDeployWithAWarning(String channel, String settings, String advice) {
@@ -516,7 +513,7 @@ class MessagingKeysTest {
 
         assertThat(deploy(facts).subscriptions().get(channel).properties().value("group.id"))
                 .hasValueSatisfying(group -> assertThat(group).endsWith("." + channel));
-        assertThat(ignored(facts)).anyMatch(each -> each.key().contains("group"));
+        assertThat(audited(facts)).anyMatch(each -> each.key().contains("group"));
     }
 
     @ParameterizedTest
@@ -588,6 +585,14 @@ class MessagingKeysTest {
 
     static List<IgnoredKey> ignored(DeploymentFacts facts) {
         return new KeyChecks(facts).report(deploy(facts), true);
+    }
+
+    /** Lists the keys without an effect, including those that fail the deployment, as {@link RefusedKeysTest} shows. */
+    private static List<IgnoredKey> audited(DeploymentFacts facts) {
+        List<ChannelProperties> connected = deploy(facts).channels().values().stream()
+                .flatMap(each -> each.attributes(facts.config()))
+                .toList();
+        return new KeyChecks(facts).audit().ignored(connected, List.of(), ChannelReader.bindings());
     }
 
     static DeploymentPlan deploy(DeploymentFacts facts) {

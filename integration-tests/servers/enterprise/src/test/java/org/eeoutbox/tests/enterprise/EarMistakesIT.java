@@ -83,11 +83,11 @@ class EarMistakesIT {
     }
 
     @Test
-    void theManualSaysWhereToFindMissingTablesAndAMisspeltKey() throws IOException {
+    void theManualSaysWhereToFindMissingTables() throws IOException {
         Archive ear = example.local("outbox.table.prefix=absent_")
                 .module(
                         Enterprise.CORE,
-                        core -> core.text(Enterprise.CONFIG, text -> text.replace("outbox.schema", "outbox.shema"))
+                        core -> core.text(Enterprise.CONFIG, text -> text.replace("outbox.schema=create", ""))
                                 .text(Enterprise.UNIT, text -> text.replaceAll("<property .*", "")));
 
         String output = "Initialization failed for Singleton OutboxRelay";
@@ -95,13 +95,17 @@ class EarMistakesIT {
 
         assertThat(refusal("tableless.ear", ear)).contains(output);
 
-        assertThat(Files.readString(SERVERS_PAGE))
-                .contains(output, file, "`OutboxConfigurationException`", "`OUTBOX-110`");
+        assertThat(Files.readString(SERVERS_PAGE)).contains(output, file, "`OutboxConfigurationException`");
         Path log = server.log().resolveSibling(file);
         await().atMost(EarServer.TIMEOUT)
                 .untilAsserted(() -> assertThat(Files.readString(log, StandardCharsets.ISO_8859_1))
-                        .containsPattern("OutboxConfigurationException: The database lacks .*absent_event")
-                        .containsPattern("OUTBOX-110 .*'outbox.shema'.*did you mean 'outbox.schema'"));
+                        .containsPattern("OutboxConfigurationException: The database lacks .*absent_event"));
+    }
+
+    @Test
+    void aMisspeltKeyIsRefused() throws IOException {
+        assertThat(refusal("typo.ear", example.local("outbox.shema=create")))
+                .contains("'outbox.shema' is unknown", "Write 'outbox.schema'");
     }
 
     @Test

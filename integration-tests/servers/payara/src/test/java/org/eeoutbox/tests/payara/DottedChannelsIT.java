@@ -50,7 +50,7 @@ class DottedChannelsIT {
                 .config("mp.messaging.outgoing.shop.refunds.connector", "Outbox-Kafka")
                 .config("mp.messaging.outgoing.shop.refunds.bootstrap.servers", SERVERS)
                 .config("mp.messaging.outgoing.shop.refunds.topic", "dotted-refunds")
-                .config("mp.messaging.outgoing.shop.refunds.security-protocol", "SSL")
+                .config("mp.messaging.outgoing.shop.refunds.compression", "lz4")
                 .config("mp.messaging.incoming.shop.refunds-loopback.connector", "outbox-kafka")
                 .config("mp.messaging.incoming.shop.refunds-loopback.group.id", "dotted-refunds")
                 .build()
@@ -73,14 +73,14 @@ class DottedChannelsIT {
 
     @Test
     @RunAsClient
-    void onlyTheMisspeltKeyIsReported() throws IOException {
+    void onlyTheUnknownKeyIsReported() throws IOException {
         var log = Files.readAllLines(Server.current().log(), StandardCharsets.ISO_8859_1);
 
         assertThat(log).anyMatch(line -> line.contains("in the group 'dotted-group'"));
         assertThat(log)
                 .filteredOn(line -> line.matches(".*OUTBOX-25[01] .*shop\\.(orders|refunds).*"))
                 .isNotEmpty()
-                .allMatch(line -> line.contains("OUTBOX-251 'mp.messaging.outgoing.shop.refunds.security-protocol'"));
+                .allMatch(line -> line.contains("OUTBOX-250 'mp.messaging.outgoing.shop.refunds.compression'"));
     }
 
     private void assertPassesThrough(String topicName, String key, Object event) throws Exception {

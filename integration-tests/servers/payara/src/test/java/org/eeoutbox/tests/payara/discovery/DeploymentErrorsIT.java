@@ -173,10 +173,10 @@ class DeploymentErrorsIT {
     }
 
     @Test
-    void anUnknownKeyIsToldWithTheNearestOne() {
+    void aMisspeltKeyIsRefusedWithTheOneThatWasMeant() {
         assertThat(server.log())
-                .contains("OUTBOX-110 The configuration key 'outbox.shard' is unknown")
-                .contains("did you mean 'outbox.shards'?");
+                .contains("The configuration key 'outbox.shard' is unknown")
+                .contains("Write 'outbox.shards' instead");
     }
 
     @Test

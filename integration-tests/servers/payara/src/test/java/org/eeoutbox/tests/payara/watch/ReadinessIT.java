@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.core.ConditionFactory;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eeoutbox.lab.Http;
 import org.eeoutbox.tests.Lab;
 import org.eeoutbox.tests.Server;
@@ -38,15 +39,15 @@ class ReadinessIT {
     static WebArchive war() {
         return new TestWar()
                 .outbox()
-                .classes(WatchedResource.class, KafkaSettings.class)
+                .classes(WatchedResource.class, KafkaSettings.class, SharedSettings.class)
                 .unit(Server.current().dataSource())
                 .config("outbox.schema", "create")
                 .config("outbox.channels", "ready")
                 .config(CHANNEL + "connector", "smallrye-kafka")
                 .config(CHANNEL + "max.block.ms", "2000")
-                .config(CHANNEL + "security-protocol", "SSL")
                 .config(CHANNEL + "value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer")
-                .build();
+                .build()
+                .addAsServiceProvider(ConfigSource.class, SharedSettings.class);
     }
 
     @Test
@@ -72,7 +73,7 @@ class ReadinessIT {
         eventually().until(() -> call("GET", "/health/ready").statusCode() == 200);
 
         assertThat(call("GET", "/health/ready").body())
-                .contains("setting " + CHANNEL + "security-protocol", CHANNEL + "security.protocol");
+                .contains("setting " + SharedSettings.KEY, CHANNEL + "security.protocol");
     }
 
     private void awaitMetric(String name) {
