@@ -51,7 +51,7 @@ public final class Hooks {
     }
 
     @Outboxed(aggregate = "order", type = "order.placed", channel = "orders")
-    public record Placed(@AggregateId String order) {}
+    public record Placed(@AggregateId String order, int round) {}
 
     @ApplicationScoped
     public static class Orders {
@@ -61,7 +61,7 @@ public final class Hooks {
         @Transactional
         public void place(String prefix, int count) {
             for (int i = 0; i < count; i++) {
-                events.fire(new Placed(prefix + i));
+                events.fire(new Placed(prefix + i, 0));
             }
         }
     }
@@ -76,7 +76,7 @@ public final class Hooks {
         @Idempotent("billing")
         public void bill(Placed event) throws InterruptedException {
             Thread.sleep(100);
-            events.fire(event);
+            events.fire(new Placed(event.order(), event.round() + 1));
             CALLS.release();
         }
     }

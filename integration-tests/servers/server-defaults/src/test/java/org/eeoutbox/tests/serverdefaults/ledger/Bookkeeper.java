@@ -16,7 +16,7 @@ public class Bookkeeper {
     public static final String FAILED = "The ledger has failed";
 
     @Outboxed(aggregate = "account", type = "account.charged", channel = "charges")
-    public record Charged(@AggregateId String account) {}
+    public record Charged(@AggregateId String account, int round) {}
 
     @Inject
     Event<Charged> events;
@@ -27,7 +27,7 @@ public class Bookkeeper {
     @Incoming("charges")
     @Idempotent("bookkeeper")
     public void on(Charged event) throws InterruptedException {
-        events.fire(event);
+        events.fire(new Charged(event.account(), event.round() + 1));
         Thread.sleep(300);
         try {
             ledger.book(event.account());

@@ -18,7 +18,7 @@ public class FirstCharges {
     @PostConstruct
     void fire() {
         for (int i = 0; i < 20; i++) {
-            events.fire(new Bookkeeper.Charged("account-" + i));
+            events.fire(new Bookkeeper.Charged("account-" + i, 0));
         }
     }
 }
