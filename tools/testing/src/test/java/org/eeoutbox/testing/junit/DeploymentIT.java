@@ -101,7 +101,7 @@ class DeploymentIT {
 
         @Incoming("orders")
         public void on(OrderPlaced event) {
-            orders.place(event.customer(), event.item());
+            orders.place(event.customer(), event.item().equals("tea") ? "coffee" : "tea");
         }
     }
 }
