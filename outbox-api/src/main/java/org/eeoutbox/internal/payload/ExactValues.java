@@ -58,10 +58,10 @@ public enum ExactValues {
                     case START_ARRAY -> this == JACKSON && (!temporal || token.size() > 1);
                     case VALUE_NULL -> !type.isPrimitive();
                     case VALUE_STRING ->
-                        blankIsNull
+                        (blankIsNull
                                         && (token.text().isBlank()
                                                 || (type.isPrimitive()
-                                                        && token.text().equals("null")))
+                                                        && token.text().equals("null"))))
                                 ? !type.isPrimitive()
                                 : rule.test(token);
                     default -> rule.test(token);

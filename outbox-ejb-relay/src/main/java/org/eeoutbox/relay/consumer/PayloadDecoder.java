@@ -50,6 +50,7 @@ final class PayloadDecoder {
             + " Make its producer send a null value for a tombstone, or take a String or byte[].";
 
     /** The rules of the application's own deserializer are unknown. */
+    @SuppressWarnings("UnnecessaryLambda") // It is recognized by its identity.
     private static final Function<Type, ValueShape> UNCHECKED = type -> ValueShape.ANY;
 
     private record Step(String type, int fromVersion) {}

@@ -57,8 +57,7 @@ public final class BulkRetry {
                 "retry",
                 "events",
                 intent,
-                session -> Decision.rejected(
-                        matched == 0 ? explainNone(session, criteria) : explain(session), null, null));
+                session -> Decision.rejected(matched == 0 ? explainNone() : explain(session), null, null));
     }
 
     private void retry(List<LocatedEvent> rows) {
@@ -101,7 +100,7 @@ public final class BulkRetry {
         return text.toString();
     }
 
-    private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
+    private static String explainNone() {
         return "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
                 + NOT_PARKED;
     }

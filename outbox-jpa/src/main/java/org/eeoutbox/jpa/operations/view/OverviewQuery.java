@@ -18,6 +18,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
+import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -98,7 +99,17 @@ public record OverviewQuery(
                 rows.add(row(new StatusRow(own, all), busiest.get(own.name())));
             }
         }
-        return new DiagnosedOverview(now, rows, reports.summaries(), List.of());
+        return new DiagnosedOverview(
+                now,
+                rows,
+                reports.summaries(),
+                reports.keptWhileDown().stream().map(OverviewQuery::whyKept).toList());
+    }
+
+    private static String whyKept(ConsumerReport last) {
+        return "The consumer '" + last.consumer() + "' of the channel '" + last.channel()
+                + "' has run beside nodes without it, so it may belong to another application. Its events are parked"
+                + " until it returns, or until you forget it.";
     }
 
     private StatusRow.Index index(Set<String> names, Map<String, Registration> registered) throws SQLException {

@@ -161,6 +161,15 @@ public final class NodeReports {
                 : Optional.empty();
     }
 
+    /** The last reports of the kept consumers that no node runs. */
+    public List<ConsumerReport> keptWhileDown() {
+        return kept.stream()
+                .sorted()
+                .flatMap(name -> lastOfMissing(name).stream())
+                .map(OnNode::consumer)
+                .toList();
+    }
+
     /** Each consumer that no release has removed and no operator has forgotten, as the last node that reported it has described it. */
     List<NodeDescription> expected() {
         List<NodeDescription> found = new ArrayList<>();

@@ -105,7 +105,10 @@ class WebAndWorkerIT extends RollingReleases {
         returned.node().startHeartbeats();
         assertSteps("mailer", 1);
 
+        assertThat(paste("outboxctl status --output json")).contains("\"notices\":[]");
         stop(returned);
+        assertThat(paste("outboxctl status"))
+                .contains("'mailer' of the channel 'orders' has run beside nodes without it");
         paste(row("orders@mailer").suggestions().get(0).command().replace(" --dry-run", ""));
         deliverOn(restarted);
         assertSteps("ledger", 1, 3);
