@@ -74,6 +74,7 @@ class GeneratedEventsTest {
     }
 
     @Outboxed(aggregate = "order", type = "generated", channel = "orders")
+    @SuppressWarnings("ArrayRecordComponent") // Users write such events.
     public record Generated(
             @AggregateId UUID id, List<Numbers> numbers, Times times, Map<String, Defaults> defaults, byte[] bytes) {}
 
@@ -172,7 +173,7 @@ class GeneratedEventsTest {
             Defaults value = new Defaults();
             value.text = orNull(this::text);
             value.number = orNull(random::nextInt);
-            value.state = orNull(() -> Thread.State.values()[random.nextInt(3)]);
+            value.state = orNull(() -> List.of(Thread.State.values()).get(random.nextInt(3)));
             value.note = Optional.ofNullable(orNull(this::text));
             value.letter = (char) random.nextInt(0xD800);
             value.next = random.nextBoolean() ? defaults() : null;

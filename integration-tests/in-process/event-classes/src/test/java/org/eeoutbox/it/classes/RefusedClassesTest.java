@@ -50,6 +50,7 @@ class RefusedClassesTest {
 
     @ApplicationScoped
     public static class WithUnwrittenEntity {
+        @SuppressWarnings("UnusedTypeParameter") // It only names the entity.
         public record Ref<T>(long id) {}
 
         @Outboxed(aggregate = "account", type = "closed", channel = "orders")
