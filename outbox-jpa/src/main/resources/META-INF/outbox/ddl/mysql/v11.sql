@@ -9,4 +9,11 @@ PREPARE add_columns FROM @add_columns;
 EXECUTE add_columns;
 DEALLOCATE PREPARE add_columns;
 
+-- Set on a consumer's parking channel while a catch-up queues the missed events: since when, by whom, and the options of
+-- outboxctl catch-up that select them. Until then, all of the consumer's new events are parked, and none is delivered.
+SET @add_columns = IF((SELECT MAX(version) FROM outbox_schema) = 10, 'ALTER TABLE outbox_channel ADD COLUMN catch_up_since datetime(6), ADD COLUMN catch_up_by varchar(255), ADD COLUMN catch_up_options text', 'DO 0');
+PREPARE add_columns FROM @add_columns;
+EXECUTE add_columns;
+DEALLOCATE PREPARE add_columns;
+
 INSERT INTO outbox_schema (version) SELECT 11 FROM outbox_schema HAVING MAX(version) = 10;

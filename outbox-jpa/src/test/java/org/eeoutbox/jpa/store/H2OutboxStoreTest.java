@@ -115,7 +115,7 @@ class H2OutboxStoreTest extends JdbcOutboxStoreContract {
             connection.setAutoCommit(!inTransaction.get());
             return connection;
         });
-        execute("INSERT INTO outbox_channel VALUES ('drained', 8, CURRENT_TIMESTAMP)");
+        execute("INSERT INTO outbox_channel (channel, shards, paused_since) VALUES ('drained', 8, CURRENT_TIMESTAMP)");
         Schema schema = new Schema(late, Schema.Mode.VALIDATE, names());
         assertThatThrownBy(() -> schema.requireShards(Set.of("drained"), 16, late))
                 .isInstanceOf(OutboxStoreException.class);

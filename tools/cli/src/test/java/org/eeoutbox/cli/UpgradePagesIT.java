@@ -37,6 +37,7 @@ class UpgradePagesIT {
     private static final String BEFORE_VERSION_4 = "Before version 4 on PostgreSQL";
     private static final String FORMER_NAME = "Copies under a former name";
     private static final Path RECORDED = Path.of("../../compatibility/data");
+    private static final String VERSION_11 = "Version 11 on PostgreSQL";
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
 
     private static ShopDatabase database;
@@ -84,7 +85,7 @@ class UpgradePagesIT {
     @Test
     void everySectionWithCodeHasATest() {
         assertThat(PAGE.blocks().stream().map(Sample::heading).distinct())
-                .containsExactly(STEPS, SCHEMA, ROLLBACK, BEFORE_VERSION_4, FORMER_NAME);
+                .containsExactly(STEPS, SCHEMA, VERSION_11, ROLLBACK, BEFORE_VERSION_4, FORMER_NAME);
     }
 
     @ParameterizedTest
@@ -104,10 +105,20 @@ class UpgradePagesIT {
         List<String> commands = commands(SCHEMA, 4);
         assertThat(outboxctl(DBA, commands.get(0)).exitCode()).isEqualTo(1);
 
-        run(DBA, commands.get(1));
+        migrateAsMember(commands.get(1));
         database.sql(DBA, run(DBA, commands.get(3)));
 
         assertTheUpgradeIsComplete(pending);
+    }
+
+    @Test
+    void version11NamesThePagesGrant() throws IOException, SQLException {
+        install("release-13", 10);
+
+        Answer refused = outboxctl(DBA, commands(SCHEMA, 4).get(1));
+
+        assertThat(refused.toString()).contains(commands(VERSION_11, 1).get(0).replace(";", ""));
+        assertThat(database.sql("SELECT max(version) FROM outbox_schema")).containsExactly("10");
     }
 
     @Test
@@ -116,6 +127,7 @@ class UpgradePagesIT {
         UUID pending = database.storeAnEvent();
         List<String> commands = commands(SCHEMA, 4);
 
+        database.sql(commands(VERSION_11, 1).get(0));
         database.sql(DBA, run(DBA, commands.get(2)));
         database.sql(DBA, run(DBA, commands.get(3)));
 
@@ -124,7 +136,7 @@ class UpgradePagesIT {
 
     @Test
     void theApplicationMayUseNewTablesOnlyOnceTheRolesHaveRunAgain() throws SQLException {
-        run(DBA, commands(SCHEMA, 4).get(1));
+        migrateAsMember(commands(SCHEMA, 4).get(1));
         assertThatThrownBy(this::offerAConsumer).hasMessageContaining("permission denied");
 
         database.sql(DBA, roles());
@@ -212,8 +224,15 @@ class UpgradePagesIT {
     }
 
     private static void migrate() throws SQLException {
-        run(DBA, "outboxctl schema migrate");
+        migrateAsMember("outboxctl schema migrate");
         database.sql(DBA, roles());
+    }
+
+    /** Only the migration needs the membership, and not the SQL of the roles. */
+    private static void migrateAsMember(String command) throws SQLException {
+        database.sql(commands(VERSION_11, 1).get(0));
+        run(DBA, command);
+        database.sql("REVOKE outbox_relay FROM dba");
     }
 
     private void assertTheUpgradeIsComplete(UUID pending) throws SQLException {
@@ -234,7 +253,7 @@ class UpgradePagesIT {
     @Test
     void theRolesRunAgainIfTheDefaultPartitionWasHandedOverToo() throws SQLException {
         database.sql("ALTER TABLE outbox_published_default OWNER TO outbox_relay");
-        assertThat(database.outboxctl(DBA, "schema", "migrate").exitCode()).isZero();
+        migrateAsMember("outboxctl schema migrate");
 
         database.sql(DBA, roles());
 

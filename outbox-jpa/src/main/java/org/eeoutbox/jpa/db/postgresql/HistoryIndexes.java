@@ -32,14 +32,14 @@ record HistoryIndexes(Runner transactions) {
 
     private static final String DEFERRED = "SELECT 1 FROM outbox_schema WHERE version = 4";
 
-    private static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
+    static final String PARTITIONS = " FROM pg_inherits p JOIN pg_class c ON c.oid = p.inhrelid"
             + " WHERE p.inhparent = to_regclass('outbox_published')";
 
     /** NULL for the default partition. The name does not tell, because a DBA may have created the partition. */
     private static final String END =
             "CAST(substring(pg_get_expr(c.relpartbound, c.oid) FROM 'TO [(]''(.*)''[)]') AS timestamp with time zone)";
 
-    private static final String OWN = " AND pg_has_role(c.relowner, 'USAGE')";
+    static final String OWN = " AND pg_has_role(c.relowner, 'USAGE')";
 
     private static final String OWN_WITH_ROWS = OWN + " AND pg_relation_size(c.oid) > 0";
 
@@ -75,10 +75,11 @@ record HistoryIndexes(Runner transactions) {
         return sql.strings("SELECT CAST(c.oid AS regclass)" + PARTITIONS + " AND " + LACKS + " ORDER BY 1", key);
     }
 
-    /** Builds each B-tree for the newest closed partition that lacks it, and adds the open one's new rows to its BRIN index. */
+    /** Builds each B-tree for the newest closed partition that lacks it, and adds the open one's new rows to its BRIN index. Also applies {@link ContentSamples}, so that an idle relay needs no statement for that. */
     void update(Instant now) throws SQLException {
         Instant closedBefore = now.minus(CLOSED_AFTER);
         if (transactions.read(sql -> hasWork(sql, closedBefore))) {
+            attempt(ContentSamples::excludeInOwnPartitions);
             attempt(sql -> addBrin(sql, closedBefore));
             attempt(sql -> summarize(sql, closedBefore));
             for (String key : KEYS) {
@@ -90,7 +91,8 @@ record HistoryIndexes(Runner transactions) {
     /** One statement, which is all that an idle relay needs. */
     private static boolean hasWork(Sql sql, Instant closedBefore) throws SQLException {
         return sql.exists(
-                "SELECT 1" + PARTITIONS + OWN + " AND EXISTS (" + DEFERRED + ") AND CASE WHEN " + END
+                "SELECT 1" + PARTITIONS + OWN + " AND EXISTS (" + DEFERRED + ") AND CASE WHEN "
+                        + ContentSamples.IS_SAMPLED + " THEN TRUE WHEN " + END
                         + " > ? THEN pg_relation_size(c.oid) > 0 OR " + LACKS_BRIN + " ELSE " + END
                         + " IS NOT NULL AND pg_relation_size(c.oid) > 0 AND (" + LACKS + " OR " + LACKS + ") END",
                 closedBefore,

@@ -186,6 +186,7 @@ final class HistoryPartitions implements RetentionDialect.HistoryTables {
         sql.execute("CREATE TABLE " + range.name() + " (LIKE outbox_published INCLUDING ALL)");
         // As the default one has it, for the case that its rows are deleted one by one.
         sql.execute("ALTER TABLE " + range.name() + " REPLICA IDENTITY FULL");
+        sql.execute(ContentSamples.exclusion(range.name()));
         grantToReadersOfHistory(sql, range.name());
         giveToOwnerOfHistory(sql, range.name());
     }

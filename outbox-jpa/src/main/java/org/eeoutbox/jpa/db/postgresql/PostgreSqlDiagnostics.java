@@ -64,15 +64,17 @@ public final class PostgreSqlDiagnostics implements Diagnostics {
 
     @Override
     public List<Finding> statistics(Sql sql) throws SQLException {
+        List<Finding> findings = new ArrayList<>(ContentSamples.findings(sql));
         if (!OutgrownTables.needOwner(sql)) {
-            return List.of();
+            return findings;
         }
-        return List.of(new Finding(
+        findings.add(new Finding(
                 Finding.Severity.ADVICE,
                 "This user cannot analyze the outbox tables, which takes their owner before PostgreSQL 17. A new backlog"
                         + " slows down each event until autovacuum has analyzed them.",
                 "Keep autovacuum on, and shorten the delay with autovacuum_naptime = '10s'. After an upgrade to"
                         + " PostgreSQL 17, run the output of 'outboxctl schema print --roles' again."));
+        return findings;
     }
 
     private static String kind(String relation) {

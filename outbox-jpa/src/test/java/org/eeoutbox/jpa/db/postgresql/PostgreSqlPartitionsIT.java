@@ -91,6 +91,36 @@ class PostgreSqlPartitionsIT {
                 .containsOnly(creator);
     }
 
+    @Test
+    void aNewPartitionSamplesNoPayloadOrHeader() throws SQLException {
+        rotate(MORNING, DAY);
+
+        assertThat(partitions()).hasSize(4);
+        assertThat(sampledContent()).isEmpty();
+    }
+
+    @Test
+    void aPartitionThatRelease13HasCreatedSinceTheMigrationSamplesNoPayloadOrHeader() throws SQLException {
+        rotate(MORNING, DAY);
+        execute(relay, "ALTER TABLE outbox_published_p2030060110 ALTER payload SET STATISTICS -1");
+
+        try (Connection connection = relay.getConnection()) {
+            connection.setAutoCommit(false);
+            new HistoryIndexes(new OneNode(new Sql(connection, new PostgreSqlDialect(), statements, 0)))
+                    .update(MORNING);
+        }
+
+        assertThat(sampledContent()).isEmpty();
+    }
+
+    private List<String> sampledContent() {
+        return strings(
+                relay,
+                "SELECT CAST(attrelid AS regclass) || '.' || attname FROM pg_attribute"
+                        + " WHERE attrelid IN (SELECT relid FROM pg_partition_tree('outbox_published'))"
+                        + " AND attname IN ('payload', 'headers') AND attstattarget IS DISTINCT FROM 0");
+    }
+
     /** pg_dump locks and reads each partition by its own name. */
     @Test
     void whoeverMayReadTheHistoryMayReadItsNewPartitions() throws SQLException {
