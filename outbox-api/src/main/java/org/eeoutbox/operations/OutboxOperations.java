@@ -305,6 +305,10 @@ public interface OutboxOperations {
      * consumer and no broker gets them. An aggregate's missed events keep their order, and are retried or quarantined like
      * parked events. They may come after later events that the consumer has not missed.
      *
+     * <p>On a channel that parks, no event that arrives after this call has begun overtakes a missed one. The consumer's new events
+     * are parked until the call has queued the last missed event. If it fails or is killed before that, they stay parked, and the
+     * {@link OutboxInspection#overview() overview} shows it. Call it again to finish. It changes no pause.
+     *
      * <p>An event counts as missed if the inbox has no key of it for that consumer. So select none from before the consumer had its
      * present {@code @Idempotent} name, and none that is older than the inbox's retention.
      *
@@ -312,7 +316,7 @@ public interface OutboxOperations {
      * @param consumer the value of its {@code @Idempotent}
      * @param intent the reason, and whether this is a dry run
      * @param progress gets the totals after every transaction, on the caller's thread
-     * @return the missed events; those that an operator has discarded, or that follow a parked event, are passed over
+     * @return the missed events; those that an operator has discarded are passed over
      * @throws org.eeoutbox.OutboxOperationException if no running application has the consumer, or its inbox cannot show what it has missed
      */
     BulkOutcome catchUp(EventCriteria criteria, String consumer, Intent intent, Consumer<BulkOutcome> progress);

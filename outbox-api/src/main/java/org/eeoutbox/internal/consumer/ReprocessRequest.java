@@ -55,6 +55,9 @@ public final class ReprocessRequest {
     /** The value of {@link #MISSED} once the request was quarantined, with its aggregate waiting for it. */
     private static final String HELD = "hold";
 
+    /** The value of {@link #MISSED} if an earlier event of the aggregate was parked when the request was stored. */
+    private static final String AFTER_PARKED = "after-parked";
+
     private static final Set<String> OWN = Set.of(HEADER, ROW, MISSED, ParkingChannel.ORIGINAL_ID);
 
     private ReprocessRequest() {}
@@ -128,6 +131,18 @@ public final class ReprocessRequest {
         Map<String, String> headers = ofEvent(request, event);
         headers.put(MISSED, "true");
         return headers;
+    }
+
+    /** Returns the headers of a request for a missed event that has to wait for earlier, parked events of its aggregate. */
+    public static Map<String, String> ofMissedAfterParked(UUID request, OutboxEvent event) {
+        Map<String, String> headers = ofEvent(request, event);
+        headers.put(MISSED, AFTER_PARKED);
+        return headers;
+    }
+
+    /** Whether a request has the headers of {@link #ofMissedAfterParked}. */
+    public static boolean mayFollowParked(Map<String, String> headers) {
+        return AFTER_PARKED.equals(headers.get(MISSED));
     }
 
     /**

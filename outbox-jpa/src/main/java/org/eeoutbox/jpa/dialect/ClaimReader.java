@@ -23,7 +23,8 @@ public class ClaimReader {
     /** The range of {@link #anyRow} for shard {@code s}. */
     public static final String OF_SHARD = "x.channel = s.channel AND x.shard = s.shard";
 
-    protected static final String ACTIVE = "c.paused_since IS NULL AND " + Publisher.RELAY.condition();
+    protected static final String ACTIVE =
+            "c.paused_since IS NULL AND c.catch_up_since IS NULL AND " + Publisher.RELAY.condition();
 
     /** What follows the select list of {@link #lock}; parameters: channel, shard. */
     protected static final String ACTIVE_SHARD = activeShards("?");
@@ -98,7 +99,8 @@ public class ClaimReader {
     protected static String activeShards(String number) {
         return " FROM outbox_shard s WHERE s.channel = ? AND s.shard = " + number
                 + " AND NOT EXISTS (SELECT 1 FROM outbox_channel c WHERE c.channel = s.channel"
-                + " AND (c.paused_since IS NOT NULL OR " + Publisher.EXTERNAL.condition() + "))";
+                + " AND (c.paused_since IS NOT NULL OR c.catch_up_since IS NOT NULL OR "
+                + Publisher.EXTERNAL.condition() + "))";
     }
 
     /** A condition for a waiting event that is due in shard {@code s}. */
@@ -126,7 +128,7 @@ public class ClaimReader {
                 + " LIMIT 1) IS NOT NULL";
     }
 
-    /** Locks a shard without waiting; empty if it is taken, paused or published externally. */
+    /** Locks a shard without waiting; empty if it is taken, paused, held by a catch-up or published externally. */
     public Optional<Lock> lock(Sql sql, ShardId shard, Duration maxHold) throws SQLException {
         return sql.first(
                 row -> new Lock(shard, row.getLong(1), row.getBoolean(2)),

@@ -11,6 +11,7 @@ import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.tenant.TenantNames;
+import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerSettings.UnknownTypes;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
@@ -157,7 +158,8 @@ public final class CopyDelivery extends Delivery {
         if (storeWasUnknown && store() != null) {
             return progress.after(CallVerdict.NotCalled.STORE_FOUND);
         }
-        Optional<CallVerdict> outOfTurn = behindTenantsQueue(route).or(this::behindCatchUp);
+        Optional<CallVerdict> outOfTurn =
+                behindTenantsQueue(route).or(this::behindCatchUp).or(this::behindParkedEvent);
         if (outOfTurn.isPresent()) {
             return progress.after(outOfTurn.get());
         }
@@ -200,6 +202,22 @@ public final class CopyDelivery extends Delivery {
                 && consumer.consumer().isIdempotent()
                 && copy.store().parking().get().followsMissed(copy.event());
         return behind ? waitBecause(ReprocessRequest.BEHIND_CATCH_UP) : Optional.empty();
+    }
+
+    /** A missed event waits for its aggregate's earlier events that are parked. */
+    private Optional<CallVerdict> behindParkedEvent() {
+        OutboxEvent request = copy.event();
+        OutboxMessage message = request.message();
+        if (!ReprocessRequest.mayFollowParked(message.headers())) {
+            return Optional.empty();
+        }
+        long own =
+                ReprocessRequest.sequence(message.headers()).map(Long::valueOf).orElse(0L);
+        var key = new AggregateKey(request.channel(), message.aggregateType(), message.aggregateId());
+        boolean behind = copy.store().parking().get().first(key, 1).stream()
+                .flatMap(first -> first.position().stream())
+                .anyMatch(first -> first.sequence() < own);
+        return behind ? waitBecause("An earlier event of its aggregate is parked.") : Optional.empty();
     }
 
     private Optional<CallVerdict> waitBecause(String reason) {

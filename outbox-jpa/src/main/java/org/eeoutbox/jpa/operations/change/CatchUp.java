@@ -35,6 +35,7 @@ import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
+import org.jspecify.annotations.Nullable;
 
 /** Stores a {@linkplain ReprocessRequest#ofMissed request} for each published event that one consumer has missed. Used for one run. */
 public final class CatchUp {
@@ -52,6 +53,9 @@ public final class CatchUp {
     private final String channel;
     private final String ownChannel;
     private final Map<String, Long> passedOver = new TreeMap<>();
+    /** Null in a dry run. */
+    private @Nullable HoldOfRun hold;
+
     private long matched;
     private long done;
 
@@ -81,6 +85,28 @@ public final class CatchUp {
         });
         List<String> types = operator.run(
                 "find the consumer's types", session -> new RolloutTable(session.sql()).types(channel, consumer));
+        if (intent.dryRun()) {
+            return queue(types, selected, support, progress);
+        }
+        HoldOfRun begun = operator.run(
+                "hold the consumer's new events", session -> HoldOfRun.begin(session, ownChannel, criteria, selected));
+        hold = begun;
+        CatchUpReport report;
+        try {
+            report = queue(types, selected, support, progress);
+        } catch (OutboxOperationException refusal) {
+            // After any other failure the hold stays, as if the command had been killed.
+            if (done == 0) {
+                operator.run("release the consumer's new events", begun::undo);
+            }
+            throw refusal;
+        }
+        operator.run("release the consumer's new events", begun::finish);
+        return report;
+    }
+
+    private CatchUpReport queue(
+            List<String> types, Set<String> selected, CatchUpSupport support, Consumer<BulkOutcome> progress) {
         Instant start = operator.now();
         EventQuery query =
                 EventQuery.of(criteria).ofTypes(types).ofTypes(selected).and("e.published_at <= ?", start);
@@ -143,6 +169,9 @@ public final class CatchUp {
         session.lockAgainstOperators(ownChannel);
         RequestRows requests = new RequestRows(session.sql(), ownChannel);
         requests.register(channel);
+        if (hold != null) {
+            hold.renew(session);
+        }
         ConsumerTraces traces = new ConsumerTraces(session.sql(), channel, consumer, events);
         Set<UUID> seen = new HashSet<>();
         int format = support.running() ? ReprocessRequest.CATCH_UP_FORMAT : ReprocessRequest.FORMAT;
@@ -154,12 +183,10 @@ public final class CatchUp {
             }
             if (traces.wasDiscarded(event)) {
                 reasons.add(DISCARDED);
-            } else if (traces.followsParkedEvent(event)) {
-                reasons.add(
-                        "an earlier event of their aggregate is parked; run this again once that is processed or discarded");
             } else {
                 requireKeyExpected(event, support.keysExpectedFrom());
-                request(requests, event, format).ifPresentOrElse(reasons::add, () -> requested.add(event));
+                request(requests, event, format, traces.followsParkedEvent(event))
+                        .ifPresentOrElse(reasons::add, () -> requested.add(event));
             }
         }
         if (!requested.isEmpty()) {
@@ -173,14 +200,16 @@ public final class CatchUp {
     }
 
     /** Stores the request, or returns why it cannot. */
-    private static Optional<String> request(RequestRows requests, EventInfo event, int format) throws SQLException {
+    private static Optional<String> request(RequestRows requests, EventInfo event, int format, boolean afterParked)
+            throws SQLException {
         OutboxEvent row =
                 History.find(requests.sql(), event.id(), event.since()).orElse(null);
         if (row == null) {
             return Optional.of("their rows in the history are gone, damaged or from a newer release");
         }
         UUID id = UuidCreator.getTimeOrderedEpoch();
-        Map<String, String> headers = ReprocessRequest.ofMissed(id, row);
+        Map<String, String> headers =
+                afterParked ? ReprocessRequest.ofMissedAfterParked(id, row) : ReprocessRequest.ofMissed(id, row);
         if (!Reprocess.fits(headers)) {
             return Optional.of("their headers leave no room for those of a request");
         }

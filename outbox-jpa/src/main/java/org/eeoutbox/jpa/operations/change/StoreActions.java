@@ -7,6 +7,7 @@ import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -18,7 +19,7 @@ public final class StoreActions {
 
     private StoreActions() {}
 
-    /** Pauses or resumes a channel. */
+    /** Pauses or resumes a channel. Resuming a parking channel that is not paused gives up its unfinished catch-up. */
     public static Outcome setPaused(Operator operator, String channel, boolean paused, Intent intent) {
         // Rejects a name that no table can hold.
         EventCriteria.in(EventState.PENDING).channel(channel);
@@ -29,9 +30,17 @@ public final class StoreActions {
         String state = "The channel '" + channel + "' is " + (paused ? "paused" : "not paused");
         return operator.run(action + " the channel " + channel, intent.dryRun(), session -> {
             boolean changed = session.sql().update(update, channel) > 0;
-            Outcome outcome = new Outcome(
-                    changed,
-                    changed ? state + " now." + limitation(session, channel, paused) : whyNot(session, channel, state));
+            Outcome outcome;
+            if (changed) {
+                outcome = new Outcome(true, state + " now." + limitation(session, channel, paused));
+            } else if (!paused && new CatchUpHold(session.sql(), channel).release()) {
+                outcome = new Outcome(
+                        true,
+                        "The unfinished catch-up no longer holds the channel '" + channel
+                                + "'. New events overtake the missed ones that it has not queued.");
+            } else {
+                outcome = new Outcome(false, whyNot(session, channel, state));
+            }
             Audit.write(session, action, intent, channel, outcome);
             return outcome;
         });

@@ -12,6 +12,7 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What one channel's own rows show, and what nodes report about it.
  *
  * @param unclaimed the state if no relay claims the channel: unserved, paused or external
+ * @param catchUp the unfinished catch-up that holds this parking channel
  * @param oldest the event that has been ready for longest, which is {@code lag}
  * @param toReplay the nodes with a wrong destination that run, or whose events the history still has
  */
@@ -30,6 +32,7 @@ record ChannelFacts(
         Instant now,
         @Nullable State unclaimed,
         @Nullable Pause pause,
+        CatchUpHold.@Nullable Holder catchUp,
         Counts counts,
         @Nullable EventInfo oldest,
         Duration lag,

@@ -36,6 +36,7 @@ import org.eeoutbox.jpa.store.presence.MixedConsumers;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
@@ -66,7 +67,7 @@ public record OverviewQuery(
             + "', '" + Waiting.RUNNING + "') OR w.error LIKE '%" + ReprocessRequest.BEHIND_CATCH_UP + "'))";
 
     private record Registration(
-            int shards, boolean external, @Nullable Instant pausedSince) {}
+            int shards, boolean external, @Nullable Instant pausedSince, boolean catchingUp) {}
 
     /** See {@link DiagnosedOverview.Source#diagnose}. */
     public DiagnosedOverview read(Map<String, String> busiest) throws SQLException {
@@ -77,10 +78,11 @@ public record OverviewQuery(
                         new Registration(
                                 row.getInt("shard_count"),
                                 row.getBoolean("is_external"),
-                                sql.instant(row, "paused_since"))),
+                                sql.instant(row, "paused_since"),
+                                sql.instant(row, "catch_up_since") != null)),
                 "SELECT channel, " + Publisher.SHARDS + " AS shard_count, "
                         + sql.syntax().asValue(Publisher.EXTERNAL.condition())
-                        + " AS is_external, paused_since FROM outbox_channel");
+                        + " AS is_external, paused_since, catch_up_since FROM outbox_channel");
         Set<String> names = new TreeSet<>(registered.keySet());
         for (StateTable table : StateTable.LIVE) {
             names.addAll(Scans.distinct(sql, table.tableName(), "channel"));
@@ -173,6 +175,9 @@ public record OverviewQuery(
                 .filter(age -> !age.isNegative())
                 .orElse(Duration.ZERO);
         Pause pause = pause(channel, registration == null ? null : registration.pausedSince());
+        CatchUpHold.Holder catchUp = registration != null && registration.catchingUp()
+                ? new CatchUpHold(sql, channel).holder().orElse(null)
+                : null;
         State unclaimed = null;
         ChannelWaits waits = ChannelWaits.NONE;
         if (registration == null) {
@@ -182,7 +187,7 @@ public record OverviewQuery(
             } else if (!empty || !reports.consumers().contains(channel)) {
                 unclaimed = State.UNSERVED;
             }
-        } else if (pause != null) {
+        } else if (pause != null || catchUp != null) {
             unclaimed = State.PAUSED;
         } else if (registration.external()) {
             unclaimed = State.EXTERNAL;
@@ -196,6 +201,7 @@ public record OverviewQuery(
                 now,
                 unclaimed,
                 pause,
+                catchUp,
                 counts,
                 oldest.orElse(null),
                 lag,

@@ -18,6 +18,7 @@ import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
 import org.eeoutbox.jpa.store.presence.ReportedNode;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
@@ -211,6 +212,14 @@ record StatusAdvice(
                 .orElse("");
         return "Its calls fail" + failure
                 + ", so its circuit breaker is open. Fix the cause; the events wait without using attempts.";
+    }
+
+    String catchingUp() {
+        CatchUpHold.Holder catchUp = requireNonNull(row.own().catchUp());
+        return "A catch-up that " + catchUp.actor() + " began at "
+                + catchUp.since().truncatedTo(ChronoUnit.SECONDS)
+                + " holds this consumer's events until it has queued the missed ones. If the command has stopped,"
+                + " run it again." + (row.own().pause() == null ? "" : " " + paused());
     }
 
     String paused() {

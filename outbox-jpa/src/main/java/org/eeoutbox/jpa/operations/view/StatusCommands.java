@@ -67,6 +67,14 @@ record StatusCommands(
         return hasEvents ? List.of(forget, discard(when, "", "now")) : List.of(forget);
     }
 
+    List<Suggestion> finishCatchUp() {
+        String options = requireNonNull(row.own().catchUp()).options();
+        return List.of(preview(
+                "if its catch-up has stopped",
+                "catch-up --channel " + subject() + " " + options,
+                "finish the catch-up"));
+    }
+
     List<Suggestion> discardAll() {
         return List.of(discard("if it was removed", ""));
     }

@@ -32,6 +32,8 @@ final class StatusRules {
 
     private static final List<StatusRule> RULES = List.of(
             when(row -> row.own().unclaimed() == State.UNSERVED).then(Cause.UNSERVED, NO_RELAY, StatusAdvice::unserved),
+            when(row -> row.own().catchUp() != null)
+                    .then(Cause.PAUSED, ON_HOLD, StatusAdvice::catchingUp, StatusCommands::finishCatchUp),
             when(row -> row.own().unclaimed() == State.PAUSED).then(Cause.PAUSED, ON_HOLD, StatusAdvice::paused),
             when(row -> row.own().unclaimed() == State.EXTERNAL)
                     .then(Cause.EXTERNAL, READ_EXTERNALLY, StatusAdvice::external),

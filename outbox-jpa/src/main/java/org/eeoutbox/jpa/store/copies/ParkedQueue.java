@@ -15,6 +15,7 @@ import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.jpa.store.Waiting;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.operations.AggregateKey;
 
@@ -52,7 +53,7 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
 
     /**
      * Reads whether the aggregate has parked copies, and whether they are about to drain. An aggregate with ordered
-     * events in outbox_waiting is always blocked. An unfinished {@link CatchUpQueue} holds the queue, even an empty one.
+     * events in outbox_waiting is always blocked. An unfinished {@link CatchUpQueue} holds the queue, even an empty one, and so does a {@link CatchUpHold}.
      */
     public Parking.State state() throws SQLException {
         // An aggregate with parked copies has a sequence counter, unless that was deleted, which first raises the
@@ -64,7 +65,9 @@ public record ParkedQueue(Sql sql, AggregateKey key, int shard) {
         // Requests have no counter. Selecting only them here would scan a blocked aggregate's whole queue.
         Fragment waiting = ifAny("parked", Fragment.of("outbox_waiting").where(aggregate()));
         Fragment quarantined = ifAny("parked", quarantined());
-        List<String> rows = sql.strings(Fragment.unionAll(List.of(held(), counter, floor, waiting, quarantined)));
+        Fragment catchUp = CatchUpHold.select("'held'", key.channel());
+        List<String> rows =
+                sql.strings(Fragment.unionAll(List.of(held(), catchUp, counter, floor, waiting, quarantined)));
         if (rows.contains("parked") && !rows.contains("held")) {
             rows = readUnblocked();
         }

@@ -13,6 +13,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.CatchUpQueue;
 
 /**
@@ -44,6 +45,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         for (String table : List.of("outbox_aggregate", "outbox_waiting", "outbox_quarantine")) {
             selects.add(ifAny(sql, "", Fragment.of(table + " WHERE channel = ? ORDER BY aggregatetype", channel)));
         }
+        selects.add(CatchUpHold.select("''", channel));
         selects.add(ifFloorRaised(sql, "''", Fragment.of(PENDING, channel)));
         return !sql.strings(Fragment.unionAll(selects)).isEmpty();
     }
@@ -71,6 +73,9 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
     /** Returns the ids of the aggregates that have parked copies or a catch-up, possibly with false positives. */
     public Set<String> mayExist(Collection<String> ids) throws SQLException {
         Map<String, Set<String>> signs = readSigns(ids);
+        if (signs.containsKey("catch-up")) {
+            return Set.copyOf(ids);
+        }
         Set<String> found = new HashSet<>(signs.getOrDefault("held", Set.of()));
         Set<String> counted = signs.containsKey("floor") ? Set.copyOf(ids) : signs.getOrDefault("counter", Set.of());
         // A blocked aggregate's queue may be long, and is not searched for requests.
@@ -101,10 +106,11 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
         return found;
     }
 
-    /** Reads the cheap signs of a queue, as aggregate ids by label. "floor" and "stored" may concern any aggregate. */
+    /** Reads the cheap signs of a queue, as aggregate ids by label. "catch-up", "floor" and "stored" may concern any aggregate. */
     private Map<String, Set<String>> readSigns(Collection<String> ids) throws SQLException {
         List<Fragment> selects = new ArrayList<>(List.of(
                 held(ids),
+                CatchUpHold.select("'', 'catch-up'", channel),
                 select("counter", "outbox_aggregate WHERE channel = ?", ids),
                 ifFloorRaised(sql, "'', 'floor'", Fragment.of(PENDING, channel))));
         for (String table : List.of("outbox_waiting", "outbox_quarantine")) {

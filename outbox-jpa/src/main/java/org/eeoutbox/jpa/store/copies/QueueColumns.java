@@ -12,6 +12,7 @@ import org.eeoutbox.internal.consumer.ClaimedQueues;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.CatchUpQueue;
 
 /**
@@ -62,7 +63,8 @@ public final class QueueColumns {
 
     /** Returns the SQL condition that the aggregate of row {@code e} has neither parked copies nor a catch-up. */
     private static Fragment isEmpty(Syntax syntax, String channel) {
-        Fragment empty = Fragment.of(hasNoCopies(syntax), channel, channel);
+        Fragment empty = Fragment.of(hasNoCopies(syntax), channel, channel)
+                .and("(SELECT 1 FROM " + CatchUpHold.ROW + ") IS NULL", channel);
         for (String requests : CatchUpQueue.CANDIDATES) {
             empty = empty.and(
                     "(SELECT 1 FROM " + requests + " AND channel = ? AND aggregatetype = e.aggregatetype"

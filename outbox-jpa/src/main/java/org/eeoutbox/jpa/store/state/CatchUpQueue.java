@@ -70,8 +70,11 @@ public record CatchUpQueue(Sql sql, String channel, BlockedAggregates.Key aggreg
         }
     }
 
-    /** Returns the sequence of the first missed event below a position, if the aggregate's other events wait for it. */
+    /** Returns the sequence of the first missed event below a position, if the aggregate's other events wait for it. During a {@link CatchUpHold}, any event may still turn out to be missed. */
     public Optional<Long> firstAwaited(long position) throws SQLException {
+        if (sql.exists(CatchUpHold.select("1", channel))) {
+            return Optional.of(Long.MIN_VALUE);
+        }
         Request first = firstBefore(position, Set.of()).orElse(null);
         return first == null || isFromRelease10(first)
                 ? Optional.empty()

@@ -210,6 +210,7 @@ class StatusRulesTest {
                     NOW,
                     unclaimed,
                     null,
+                    null,
                     new ChannelFacts.Counts(none, none, oneIf("quarantined"), oneIf("blocked")),
                     lag.isZero() ? null : event(Optional.empty(), NOW.minus(lag)),
                     lag,

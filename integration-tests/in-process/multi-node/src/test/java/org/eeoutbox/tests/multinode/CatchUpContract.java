@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -20,6 +22,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
+import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.EventCriteria;
@@ -340,6 +343,140 @@ abstract class CatchUpContract extends Releases {
         operations().republish(quarantined(), Deployed.WHY);
         database.execute("UPDATE outbox_waiting SET available_at = occurred_at WHERE format = 3");
         assertThat(ledger()).hasSize(9).containsSubsequence("a1", "a2", "a3").containsSubsequence("b1", "b2", "b3");
+    }
+
+    /** The missed event of "z" is beyond the command's first step. */
+    @ParameterizedTest
+    @Tag("guard")
+    @CsvSource({"LOCAL, 1", "LOCAL, 10", "LOOPBACK, 1", "LOOPBACK, 10"})
+    void anEventThatArrivesDuringTheCommandFollowsTheMissedOnes(Source source, String batchSize) throws SQLException {
+        useBroker(source);
+        settings.put("outbox.consumer.orders.batch-size", batchSize);
+        Release next = missMoreThanOneStep();
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        operations().catchUp(ALL, "ledger", Deployed.WHY, progress -> {
+            if (first.getAndSet(false)) {
+                fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
+            }
+        });
+
+        assertThat(ledger()).filteredOn(entry -> entry.startsWith("z")).containsExactly("z1", "z2");
+    }
+
+    /** The ledger has a1 in its quarantine, and a release without it has delivered a2. */
+    @Test
+    void aMissedEventKeepsItsPlaceBetweenAParkedAndANewOne() throws SQLException {
+        FAILURES.put("a1", new PermanentFailureException("The entry is wrong."));
+        Release first = deployLedger();
+        first.fire(List.of(new Shop.Placed("a", 1)));
+        Deployed.eventually(
+                () -> !database.strings("SELECT channel FROM outbox_quarantine").isEmpty());
+        awaitDrained();
+        stop(first);
+        miss(List.of(new Shop.Placed("a", 2)));
+        Release next = deployLedger();
+
+        catchUp("ledger");
+        next.fire(List.of(new Shop.Placed("a", 3)));
+        Deployed.eventually(() -> !database.strings("SELECT channel FROM outbox_waiting WHERE sequence IS NOT NULL")
+                .isEmpty());
+        assertThat(ledgerSoFar()).isEmpty();
+        operations().republish(quarantined(), Deployed.WHY);
+
+        assertThat(ledger()).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void aKilledCommandShowsInTheStatusAndRunningItAgainFinishes() throws Exception {
+        Release next = missMoreThanOneStep();
+        killACatchUp();
+        fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
+
+        assertThat(ledgerSoFar()).doesNotContain("z2");
+        Deployed.eventually(() -> database.strings("SELECT consumer FROM outbox_inbox WHERE consumer = 'billing'")
+                        .size()
+                == 203);
+        DiagnosedOverview.Row held = row("orders@ledger");
+        assertThat(held.status().reason()).contains("catch-up", "olga", "run it again");
+        assertThat(held.status().pending().value()).isEqualTo(1);
+        paste(held.suggestions().get(0).command().replace("--dry-run", "--yes"));
+
+        assertThat(ledger()).hasSize(203).doesNotHaveDuplicates().containsSubsequence("z1", "z2");
+        assertThat(row("orders@ledger").status().reason()).doesNotContain("catch-up");
+    }
+
+    @Test
+    void anOperatorCanGiveUpAKilledCommand() throws SQLException {
+        Release next = missMoreThanOneStep();
+        killACatchUp();
+        fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
+
+        assertThat(operations().resume("orders@ledger", Deployed.WHY).done()).isTrue();
+
+        assertThat(ledger()).contains("z2").doesNotContain("z1");
+    }
+
+    @Test
+    void theCommandLiftsNoPause() throws SQLException {
+        miss(history("a"));
+        Release next = deployLedger();
+        operations().pause("orders", Deployed.WHY);
+        operations().pause("orders@ledger", Deployed.WHY);
+        operations().pauseConsumer("orders", "ledger", Deployed.WHY);
+        Deployed.eventually(() -> next.node().isPaused("ledger"));
+
+        assertThat(catchUp("ledger").done()).isEqualTo(3);
+
+        assertThat(inspection.pausedChannels()).containsExactly("orders", "orders@ledger");
+        assertThat(inspection.pausedConsumers()).hasSize(1);
+        assertThat(ledgerSoFar()).isEmpty();
+    }
+
+    @Test
+    void aDryRunHoldsNothing() throws SQLException {
+        miss(history("a"));
+        Release next = deployLedger();
+
+        operations()
+                .catchUp(
+                        ALL,
+                        "ledger",
+                        Deployed.WHY.asDryRun(),
+                        progress -> fireAndAwaitTheLedgersTurn(next, new Shop.Placed("b", 1)));
+
+        assertThat(ledger()).containsExactly("b1");
+    }
+
+    /** Returns a release with the ledger, whose claims read the queues together with the events. */
+    private Release missMoreThanOneStep() {
+        Release old = deploy(shop());
+        old.fire(IntStream.range(0, 200).mapToObj(i -> new Shop.Placed("a", i)).toList());
+        awaitDrained();
+        old.fire(List.of(new Shop.Placed("z", 1)));
+        awaitDrained();
+        stop(old);
+        settings.put(CONCURRENCY, "4");
+        Release next = deployLedger();
+        fireAndAwaitTheLedgersTurn(next, new Shop.Placed("c", 1));
+        return next;
+    }
+
+    /** Returns once the ledger has processed the event, or has a copy of it. */
+    private void fireAndAwaitTheLedgersTurn(Release release, Shop.Placed event) {
+        release.fire(List.of(event));
+        Deployed.eventually(() -> ledgerSoFar().contains(event.order() + event.quantity())
+                || !database.strings(
+                                "SELECT channel FROM outbox_event WHERE channel = 'orders@ledger' AND aggregateid = ?",
+                                event.order())
+                        .isEmpty());
+    }
+
+    private void killACatchUp() {
+        assertThatThrownBy(() -> operations().catchUp(ALL, "ledger", Deployed.WHY, progress -> {
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
     }
 
     @ParameterizedTest

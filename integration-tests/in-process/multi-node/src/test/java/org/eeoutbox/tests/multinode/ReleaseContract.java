@@ -273,11 +273,11 @@ abstract class ReleaseContract extends Releases {
         deliverAndStop(orders(0, 2), Placed.class, Mailer.class);
         deploy(Placed.class, Mailer.class, Billing.class);
 
-        assertThat(catchUp("billing").passedOver().keySet())
-                .singleElement()
-                .asString()
-                .contains("is parked");
-        assertThat(effects("billing")).containsExactly("billing 1");
+        assertThat(catchUp("billing").done()).isEqualTo(2);
+        Deployed.eventually(
+                () -> database.strings("SELECT error_kind FROM outbox_waiting").equals(List.of("retry-after")));
+        assertThat(database.strings("SELECT name FROM effect WHERE name LIKE 'billing %'"))
+                .containsExactly("billing 1");
 
         operations().discard(EventCriteria.in(EventState.QUARANTINED), Deployed.WHY, progress -> {});
 
