@@ -45,6 +45,9 @@ public final class SchemaVersions {
             sql.execute("ALTER TABLE outbox_consumer DROP COLUMN types_seen_at");
             sql.execute("ALTER TABLE outbox_waiting DROP COLUMN failed_consumer");
             sql.execute("ALTER TABLE outbox_quarantine DROP COLUMN failed_consumer");
+            for (String column : List.of("catch_up_since", "catch_up_by", "catch_up_options")) {
+                sql.execute("ALTER TABLE outbox_channel DROP COLUMN " + column);
+            }
             sql.execute("DROP TABLE outbox_subscription");
             sql.execute("DROP TABLE outbox_rollout");
             sql.execute("DROP TABLE outbox_served");
