@@ -76,7 +76,9 @@ class BacklogAdviceIT extends Releases {
         if (source == Deployed.Source.LOCAL) {
             fireBacklog(release, 100);
         } else {
-            IntStream.range(0, 100).mapToObj(BrokerIncidents::record).forEach(release.node()::receive);
+            for (int i = 0; i < 100; i++) {
+                var unused = release.node().receive(BrokerIncidents.record(i));
+            }
         }
 
         await().atMost(Duration.ofMinutes(1))
