@@ -68,7 +68,7 @@ public record VersionRows(int version, boolean lost, List<String> inserts) {
     /** Looks only at what the application's role can see in the catalog. MySQL hides version 7's new table from it. */
     private static int versionOfStructure(Sql sql, SchemaDialect dialect, Names names) throws SQLException {
         if (hasColumn(sql, dialect, names, "outbox_waiting", "failed_consumer")) {
-            if (hasColumn(sql, dialect, names, "outbox_subscription", "kept_since")) {
+            if (hasColumn(sql, dialect, names, "outbox_channel", "catch_up_options")) {
                 return 11;
             }
             if (dialect.exists(sql.connection(), names, "outbox_report")) {

@@ -209,7 +209,7 @@ class PostgreSqlClaimedQueuesIT {
     @ValueSource(booleans = {false, true})
     void otherAggregatesBlocksAreNotScanned(boolean analyzed) throws SQLException {
         if (analyzed) {
-            tables.execute("ANALYZE outbox_blocked, outbox_event, outbox_waiting, outbox_quarantine");
+            tables.execute("ANALYZE outbox_blocked, outbox_event, outbox_waiting, outbox_quarantine, outbox_channel");
         }
         AtomicReference<String> claim = new AtomicReference<>();
         OutboxStore watched = store(BeforeStatement.watching(ofRelay, "empty_queue", claim::set));
@@ -226,6 +226,8 @@ class PostgreSqlClaimedQueuesIT {
                             BILLING,
                             BILLING,
                             BILLING,
+                            BILLING,
+                            MAILER,
                             MAILER,
                             MAILER,
                             MAILER,
