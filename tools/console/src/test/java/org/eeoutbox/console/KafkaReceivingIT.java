@@ -53,6 +53,7 @@ class KafkaReceivingIT extends ReceivingContract {
                 channels("outbox-kafka") + """
                 kafka.bootstrap.servers=%s
                 outbox.health.channels=readiness
+                outbox.messaging.derived-names=true
                 mp.messaging.incoming.missing.topics=present,missing
                 mp.messaging.incoming.locked.bootstrap.servers=127.0.0.1:%d
                 mp.messaging.incoming.locked.security.protocol=SASL_PLAINTEXT

@@ -82,7 +82,10 @@ final class ShopWar {
                 mp.messaging.outgoing.orders-out.connector=outbox-kafka
                 mp.messaging.outgoing.orders-out.topic=orders
                 mp.messaging.incoming.orders.connector=smallrye-kafka
+                mp.messaging.incoming.orders.group.id=billing
                 mp.messaging.incoming.refunds.connector=outbox-kafka
+                mp.messaging.incoming.refunds.group.id=refunds
+                outbox.consumer.refunds.on-failure=retry
                 outbox.consumer.orders.on-failure=quarantine
                 outbox.inbox.billing.order=reject
                 """.formatted(Client.PASSWORD, bootstrapServers))
@@ -105,8 +108,7 @@ final class ShopWar {
                 mp.messaging.outgoing.web-orders-out.connector=outbox-kafka
                 mp.messaging.outgoing.web-orders-out.topic=web-orders
                 mp.messaging.incoming.web-orders.connector=outbox-kafka
-                outbox.consumer.orders.on-failure=park
-                outbox.consumer.web-orders.on-failure=park
+                mp.messaging.incoming.web-orders.group.id=shop
                 """.formatted(Client.PASSWORD, bootstrapServers))
                 .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
         for (Class<?> type : List.of(
