@@ -152,7 +152,7 @@ public final class Releases {
 
     @ApplicationScoped
     public static class Reports {
-        @ConsumedEvent(type = "order.placed")
+        @ConsumedEvent(type = "order.placed", version = 0)
         public record AnyVersion(BigDecimal total) {}
 
         @ConsumedEvent(type = "order.placed", version = 1)
