@@ -76,9 +76,10 @@ public final class StrandedCopies {
                         System.Logger.Level.WARNING,
                         "OUTBOX-354 The channel '" + parked.channel() + "' has parked events that are "
                                 + (overdue ? "overdue" : "quarantined") + ", and this deployment has no consumer '"
-                                + parked.consumer() + "' with 'outbox.consumer." + parked.channel()
-                                + ".on-failure=park'. Unless another one has, nothing will retry them."
-                                + " If they are another application's, check that it runs. If the"
+                                + parked.consumer() + "' that parks. If that is another application's consumer, start"
+                                + " that application. If it is this one's, it needs 'outbox.consumer."
+                                + parked.channel()
+                                + ".on-failure=park'. Until then nothing will retry the events. If the"
                                 + " consumer was renamed, and has since got these events from a new group or a replay,"
                                 + " restoring its name would repeat their effect. So first discard those that have taken"
                                 + " effect. For the rest, restore the name and the setting until the channel is drained,"
