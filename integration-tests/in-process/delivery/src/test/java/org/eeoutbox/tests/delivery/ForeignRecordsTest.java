@@ -28,6 +28,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.RecordMetadata.Coordinates;
 import org.eeoutbox.internal.consumer.RecordMetadata.Header;
+import org.eeoutbox.internal.payload.NameMismatchException;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -214,7 +215,8 @@ public class ForeignRecordsTest {
     }
 
     @Test
-    void aChannelThatDoesNotSayWhetherToUnwrapWarnsOnce() {
+    void aWrappedRecordIsKeptUnlessItsChannelUnwrapsAndTheKeyIsNamedOnce() {
+        outbox.expectFailure(NameMismatchException.class);
         String wrapped = new String(converted("{\"item\":\"tea\"}"), UTF_8);
         List<String> log = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger("org.eeoutbox.consumer");
@@ -222,7 +224,7 @@ public class ForeignRecordsTest {
         try {
             List.of("unset", "unset", "on", "off").forEach(channel -> outbox.receive(channel, "any", wrapped));
 
-            assertThat(Effects.all()).containsExactly("unset null", "unset null", "on tea", "off null");
+            assertThat(Effects.all()).containsExactly("on tea");
             assertThat(log)
                     .filteredOn(line -> line.contains("JsonConverter"))
                     .singleElement()
