@@ -39,7 +39,7 @@ class PrivilegeNoticeIT {
                 Connection connection = server.dataSource().getConnection()) {
             Sql owner = Sql.verbatim(connection);
             Scripts scripts = new Scripts(Dialect.of(connection), TableNames.DEFAULT);
-            for (String script : List.of("v1", "v2", "v3", "v4", "v5", "v6", "roles", "v7", "v8", "v9", "v10")) {
+            for (String script : List.of("v1", "v2", "v3", "v4", "v5", "v6", "roles", "v7", "v8", "v9", "v10", "v11")) {
                 owner.execute(scripts.source(script).orElseThrow());
             }
             owner.execute("CREATE USER shop IN ROLE outbox_application, outbox_relay");

@@ -8,7 +8,6 @@ import io.vertx.amqp.AmqpClient;
 import io.vertx.amqp.AmqpClientOptions;
 import io.vertx.amqp.AmqpMessage;
 import io.vertx.core.buffer.Buffer;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -32,7 +31,7 @@ class AmqpProducerIT {
     private static final String KEYS = "k1:AAECAwQFBgcICQoLDA0ODw==";
     private static final Instant TIME = Instant.parse("2027-01-05T10:15:30.123Z");
 
-    @Singleton
+    @OneInstance
     public static class Texts {
         final List<String> received = new CopyOnWriteArrayList<>();
 

@@ -1,7 +1,6 @@
 package org.eeoutbox.nodes;
 
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ final class Node implements AutoCloseable {
         }
     }
 
-    @Singleton
+    @OneInstance
     public static class Consumer {
         volatile java.util.function.Consumer<Step> work;
 

@@ -6,7 +6,6 @@ import static org.eeoutbox.nodes.KafkaNodes.lag;
 import static org.eeoutbox.nodes.KafkaNodes.status;
 import static org.eeoutbox.nodes.TwoNodes.eventually;
 
-import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,7 +75,7 @@ class OutboxKafkaPositionsIT {
     private final List<Step> effects = new CopyOnWriteArrayList<>();
 
     /** Reactive Messaging calls it, so it gets none of the outbox's defaults. */
-    @Singleton
+    @OneInstance
     public static class Bytes {
         final List<byte[]> received = new CopyOnWriteArrayList<>();
 

@@ -69,7 +69,8 @@ class OtherProducersGuideTest {
                     Node.record("products", "tea", "{\"name\":\"Green tea\"}"),
                     Node.record("products", "jam", null),
                     Node.record("products", "cup", connectJson("{\\\"name\\\":\\\"Cup\\\"}")));
-            shop.assertRows(PRODUCTS, "cup null", "tea Green tea");
+            shop.assertRows("SELECT aggregateid FROM outbox_quarantine", "cup");
+            shop.assertRows(PRODUCTS, "tea Green tea");
             shop.assertPrinted("""
                     WARNING OUTBOX-345 For the consumers of channel 'products', a payload is still wrapped by Kafka Connect's JsonConverter. Set 'outbox.consumer.products.connect-json' to true to unwrap it, or to false if they read it as it is.
                     """);

@@ -80,7 +80,7 @@ class PublishingGuideTest {
             shop.fire(shop.create("OrderShipped", ORDER, "eu"));
             shop.outbox().relay();
 
-            Map<String, String> user = Map.of("user", "alice");
+            Map<String, String> user = Map.of("user", "alice", "outbox_fields", "{}");
             assertThat(shop.outbox().published())
                     .extracting(OutboxMessage::type, OutboxMessage::aggregateId, OutboxMessage::headers)
                     .containsExactly(
@@ -90,7 +90,10 @@ class PublishingGuideTest {
                                     shop.rows("SELECT id FROM invoice").get(0),
                                     user),
                             tuple("line.packed", ORDER + ":2", user),
-                            tuple("order.shipped", ORDER.toString(), Map.of("user", "alice", "region", "eu")));
+                            tuple(
+                                    "order.shipped",
+                                    ORDER.toString(),
+                                    Map.of("user", "alice", "region", "eu", "outbox_fields", "{}")));
         }
     }
 

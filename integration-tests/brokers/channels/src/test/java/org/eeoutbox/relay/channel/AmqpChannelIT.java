@@ -7,7 +7,6 @@ import io.vertx.amqp.AmqpClient;
 import io.vertx.amqp.AmqpClientOptions;
 import io.vertx.amqp.AmqpMessage;
 import jakarta.inject.Inject;
-import jakarta.inject.Singleton;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorLiteral;
 import org.eeoutbox.lab.ArtemisBroker;
+import org.eeoutbox.nodes.OneInstance;
 import org.eeoutbox.spi.broker.DestinationTemplate;
 import org.eeoutbox.testing.broker.Arrival;
 import org.eeoutbox.testing.broker.BrokerContract;
@@ -127,7 +127,7 @@ class AmqpChannelIT extends BrokerContract {
     }
 
     /** The application's own channels, beside the outbox. */
-    @Singleton
+    @OneInstance
     public static class Neighbour {
         final List<String> received = new CopyOnWriteArrayList<>();
 
