@@ -117,7 +117,7 @@ final class CommitGuard {
     private record Failure(String what, @Nullable Throwable cause) {}
 
     /** The calls of one transaction that have not succeeded. */
-    private final class Calls implements Synchronization {
+    private static final class Calls implements Synchronization {
         private final List<FireCall> open = new ArrayList<>();
         private final IdentityHashMap<Object, Throwable> thrownByObservers = new IdentityHashMap<>(1);
         private @Nullable Failure refusal;

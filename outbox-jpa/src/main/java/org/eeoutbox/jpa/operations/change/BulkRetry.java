@@ -27,6 +27,10 @@ public final class BulkRetry {
     static final String NOT_PARKED =
             "A broker's message that is not parked waits in its node's memory, and a restart retries it.";
 
+    private static final String NONE_WAITS =
+            "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
+                    + NOT_PARKED;
+
     private final Operator operator;
     private final Intent intent;
 
@@ -57,8 +61,7 @@ public final class BulkRetry {
                 "retry",
                 "events",
                 intent,
-                session -> Decision.rejected(
-                        matched == 0 ? explainNone(session, criteria) : explain(session), null, null));
+                session -> Decision.rejected(matched == 0 ? NONE_WAITS : explain(session), null, null));
     }
 
     private void retry(List<LocatedEvent> rows) {
@@ -99,10 +102,5 @@ public final class BulkRetry {
                     + " It tries one event every few seconds, and the others follow its first success.");
         }
         return text.toString();
-    }
-
-    private static String explainNone(Session session, EventCriteria criteria) throws SQLException {
-        return "No matching event waits for a retry. Retry a quarantined event by its ID, or many with 'retry --failed'. "
-                + NOT_PARKED;
     }
 }

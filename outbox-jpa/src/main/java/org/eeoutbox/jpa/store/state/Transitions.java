@@ -97,7 +97,7 @@ public final class Transitions {
     /**
      * Returns the beginning of an INSERT into outbox_waiting, up to its SELECT keyword.
      *
-     * @param diagnosis the result of {@link #diagnosisColumns}, or empty
+     * @param diagnosis the {@link DiagnosisColumns}, each after a comma, or empty
      */
     private static String intoWaiting(String diagnosis) {
         return "INSERT INTO outbox_waiting (" + ALL + ", reason, available_at, attempts, error_kind, error" + diagnosis
