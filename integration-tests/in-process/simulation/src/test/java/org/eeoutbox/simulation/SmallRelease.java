@@ -152,6 +152,7 @@ record SmallRelease(
     }
 
     /** Half of the deployments make four calls at once, and the others have the default. Every pair of values occurs in both halves. */
+    @SuppressWarnings("EnumOrdinal") // Any numbering would do.
     boolean callsOverlap() {
         return (change.ordinal() + part.ordinal() + inbox.ordinal() + transport.ordinal() + sources.ordinal()) % 2 == 0;
     }

@@ -112,7 +112,7 @@ class DiversionTest extends SickConsumerCase {
         node = nodes.start();
         SickConsumers.service = (event, metadata) -> answer.acquireUninterruptibly();
         send(channel, MANY);
-        eventually().until(() -> RUNNING.get() == (concurrency(channel)));
+        eventually().until(() -> RUNNING.get() == concurrency(channel));
 
         nodes.advance(Duration.ofMinutes(5));
 

@@ -73,10 +73,14 @@ class BacklogAdviceIT extends Releases {
                 : deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class);
         release.node().startReports();
 
+        // Slow calls get eight spare threads, which must not drain the backlog before the status has named it.
+        int backlog = 600;
         if (source == Deployed.Source.LOCAL) {
-            fireBacklog(release, 100);
+            fireBacklog(release, backlog);
         } else {
-            IntStream.range(0, 100).mapToObj(BrokerIncidents::record).forEach(release.node()::receive);
+            for (int i = 0; i < backlog; i++) {
+                var unused = release.node().receive(BrokerIncidents.record(i));
+            }
         }
 
         await().atMost(Duration.ofMinutes(1))

@@ -119,10 +119,10 @@ abstract class ReleaseContract extends Releases {
             throws Exception {
         useBroker(source);
         settings.put("outbox.consumer.orders.batch-size", batchSize);
-        settings.put("outbox.consumer.orders.on-failure", onFailure);
         Release old = deploy(Placed.class, Billing.class);
         old.fire(orders(-5, 0));
         assertThat(effects("billing")).hasSize(5);
+        settings.put("outbox.consumer.orders.on-failure", onFailure);
         Release next = deployIdle(Placed.class, Billing.class, Mailer.class);
         next.fire(orders(0, 53));
         assertThat(effects("mailer")).isEmpty();
@@ -238,6 +238,7 @@ abstract class ReleaseContract extends Releases {
     void theCommandRevivesNothingThatWasDiscardedForAnotherConsumer() throws Exception {
         settings.put("outbox.consumer.orders.on-failure", "park");
         Release old = deploy(Placed.class, FailingBilling.class);
+        turnParkingOff();
         Release next = deployIdle(Placed.class, Billing.class, Mailer.class);
         next.fire(orders(0, 1));
         assertThat(effects("billing")).isEmpty();
