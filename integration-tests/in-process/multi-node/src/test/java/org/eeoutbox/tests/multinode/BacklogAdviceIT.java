@@ -73,10 +73,12 @@ class BacklogAdviceIT extends Releases {
                 : deploy(Shop.Placed.class, Shop.Paid.class, Shop.Billing.class);
         release.node().startReports();
 
+        // Slow calls get eight spare threads, which must not drain the backlog before the status has named it.
+        int backlog = 600;
         if (source == Deployed.Source.LOCAL) {
-            fireBacklog(release, 100);
+            fireBacklog(release, backlog);
         } else {
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < backlog; i++) {
                 var unused = release.node().receive(BrokerIncidents.record(i));
             }
         }
