@@ -1,6 +1,7 @@
 package org.eeoutbox.internal.payload;
 
 import jakarta.json.stream.JsonParser.Event;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,12 +111,18 @@ public final class PayloadCheck extends ShapeWalk {
         public void unknown(String name, Event value) {
             if (origin.relation() != Relation.VIEW
                     && header().ofSubclasses().contains(FieldsHeader.path(place, name))) {
+                String fix = "Declare the subclass, or list it in @JsonbTypeInfo (with Jackson, @JsonTypeInfo)"
+                        + " and add its name to the stored events.";
+                // No event with such a property can be read, so a consumer of its superclass gets that class.
+                if (Modifier.isAbstract(bean.type().getModifiers())) {
+                    throw new LostStateException(
+                            place.name(),
+                            "it was fired as a subclass of " + bean.type().getName() + ". " + fix);
+                }
                 throw new NameMismatchException(
                         place.owner(),
                         "its '" + place.name() + "' was fired as a subclass of "
-                                + bean.type().getName() + ", and "
-                                + shown(List.of(name)) + " would be lost. Declare the subclass, or list it in"
-                                + " @JsonbTypeInfo (with Jackson, @JsonTypeInfo) and add its name to the stored events.");
+                                + bean.type().getName() + ", and " + shown(List.of(name)) + " would be lost. " + fix);
             }
             if (unknown.size() < MAX_NAMES) {
                 unknown.add(name);

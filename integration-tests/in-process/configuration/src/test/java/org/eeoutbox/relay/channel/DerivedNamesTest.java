@@ -3,6 +3,7 @@ package org.eeoutbox.relay.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.util.HashMap;
@@ -34,17 +35,20 @@ class DerivedNamesTest {
 
     public record Placed(String id) {}
 
+    @Dependent
     public static class Plain {
         @Incoming("orders")
         public void on(Placed event) {}
     }
 
+    @Dependent
     public static class Billing {
         @Incoming("orders")
         @Idempotent("billing")
         public void on(Placed event) {}
     }
 
+    @Dependent
     public static class Audit {
         @Incoming("orders")
         @Idempotent("audit")

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
@@ -37,6 +38,7 @@ class SharedEventClassTest {
     @Outboxed(aggregate = "payment", type = "paid", channel = "payments")
     public record Paid(@AggregateId String id) implements Payment {}
 
+    @Dependent
     public static class Ledger {
         @Incoming("payments")
         public void on(Paid event) {}

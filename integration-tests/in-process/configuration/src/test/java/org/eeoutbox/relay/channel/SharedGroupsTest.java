@@ -3,6 +3,7 @@ package org.eeoutbox.relay.channel;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ class SharedGroupsTest {
 
     public record Placed(String id) {}
 
+    @Dependent
     public static class Consumers {
         @Incoming("orders")
         @Idempotent("billing")

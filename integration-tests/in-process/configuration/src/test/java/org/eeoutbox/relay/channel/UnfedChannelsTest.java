@@ -3,6 +3,7 @@ package org.eeoutbox.relay.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
 import java.util.Arrays;
@@ -23,16 +24,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Without Reactive Messaging, whatever would silently get or send nothing fails the deployment. */
 class UnfedChannelsTest {
 
+    @Dependent
     static class Plain {
         @Incoming("in")
         void on(String text) {}
     }
 
+    @Dependent
     static class Typed {
         @Incoming("in")
         void on(String text, EventMetadata event) {}
     }
 
+    @Dependent
     static class Mapper {
         @Incoming("in")
         @Outgoing("out")
