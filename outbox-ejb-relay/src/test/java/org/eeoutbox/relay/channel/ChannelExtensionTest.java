@@ -10,7 +10,6 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Vetoed;
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.enterprise.inject.spi.DefinitionException;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
@@ -115,7 +114,7 @@ class ChannelExtensionTest {
 
     private void start(Class<?>[] beans, Config config) {
         configure(config);
-        container = SeContainerInitializer.newInstance().addBeanClasses(beans).initialize();
+        container = ChosenBeans.initializer().addBeanClasses(beans).initialize();
     }
 
     private static void configure(Config config) {
@@ -158,9 +157,7 @@ class ChannelExtensionTest {
     @Test
     void publishesWithoutAConfigBean() {
         configure(Configured.with(connectorWide()));
-        container = SeContainerInitializer.newInstance()
-                .addExtensions(new NoConfigBean())
-                .initialize();
+        container = ChosenBeans.initializer().addExtensions(new NoConfigBean()).initialize();
         assertThat(container.select(Config.class).isUnsatisfied()).isTrue();
 
         assertThat(publisher().publish(event("orders"))).isNotDone();

@@ -9,7 +9,6 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.MessageConverter;
 import io.smallrye.reactive.messaging.connector.InboundConnector;
 import jakarta.enterprise.inject.se.SeContainer;
-import jakarta.enterprise.inject.se.SeContainerInitializer;
 import jakarta.inject.Inject;
 import jakarta.json.bind.JsonbBuilder;
 import java.io.IOException;
@@ -291,7 +290,7 @@ class TypedConsumersTest {
                         Stream.of("mp.messaging.outgoing.orders.connector", "keeping-kafka"), Stream.of(keysAndValues))
                 .toArray(String[]::new);
         resolver.registerConfig(Configured.channel(all), Thread.currentThread().getContextClassLoader());
-        container = SeContainerInitializer.newInstance()
+        container = ChosenBeans.initializer()
                 .addBeanClasses(JsonOnly.class, Source.class)
                 .addBeanClasses(beans.toArray(Class<?>[]::new))
                 .initialize();
