@@ -165,6 +165,8 @@ class SmallRyeKafkaConsumerIT {
 
     @Test
     void theConnectorStopsReadingBehindAHangingCall() {
+        // A channel that parks would add its own 16 MiB of read-ahead to the connector's queue.
+        settings.put("outbox.consumer.steps.on-failure", "retry");
         int bytes = 500_000;
         int count = 150;
         send(records(0, count, bytes));
