@@ -85,8 +85,16 @@ class BacklogAdviceIT extends Releases {
 
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(row(name).status().reason())
-                        .containsIgnoringCase("raise outbox.consumer.orders.concurrency"));
+                .untilAsserted(() ->
+                        assertThat(adviceFor(name)).containsIgnoringCase("raise outbox.consumer.orders.concurrency"));
+    }
+
+    /** Follows a consumer's reference to its channel, which has the backlog until the consumer's events are parked. */
+    private String adviceFor(String name) {
+        String reason = row(name).status().reason();
+        return reason.startsWith("Its channel 'orders' is")
+                ? row(ORDERS).status().reason()
+                : reason;
     }
 
     @Test
