@@ -50,9 +50,11 @@ abstract class UpgradeAndRollback {
                         ? MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0")
                         : Postgres.builder().fsync(false).start());
         cluster.deploy(OLD, "create");
+        send(OLD);
+        migrate();
         assertHealthy(OLD, "running");
 
-        cluster.deploy(NEW, "create");
+        cluster.deploy(NEW, "validate");
         assertHealthy(OLD, "running running");
         stopWithParkedEvents(OLD);
         assertHealthy(NEW, "running stopped");
@@ -108,9 +110,18 @@ abstract class UpgradeAndRollback {
         assertThat(overview().rows()).isNotEmpty().allMatch(row -> row.status().state() == State.OK);
     }
 
+    /** The first use of the tables in this mode migrates them, while the old node runs. */
+    private void migrate() {
+        overview(Schema.Mode.CREATE);
+    }
+
     private DiagnosedOverview overview() {
+        return overview(Schema.Mode.VALIDATE);
+    }
+
+    private DiagnosedOverview overview(Schema.Mode mode) {
         DataSource source = cluster.dataSource();
-        Schema schema = new Schema(source, Schema.Mode.VALIDATE, TableNames.DEFAULT);
+        Schema schema = new Schema(source, mode, TableNames.DEFAULT);
         return DiagnosedOverview.read(new OperationsDatabase(source, schema).inspectAs("operator"), Map.of());
     }
 }
