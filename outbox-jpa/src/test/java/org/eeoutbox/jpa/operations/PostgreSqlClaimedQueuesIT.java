@@ -222,6 +222,7 @@ class PostgreSqlClaimedQueuesIT {
                     .strings(
                             "EXPLAIN " + claim.get(),
                             1_000,
+                            1_000,
                             BILLING,
                             BILLING,
                             BILLING,
