@@ -141,7 +141,7 @@ public enum ExactValues {
     }
 
     /**
-     * Whoever declares a floating-point type accepts a rounded fraction. But the number must not become zero or infinite, and where the
+     * A floating-point property may get a rounded fraction. But the number must not become zero or infinite, and where the
      * type has gaps between whole numbers, all digits that were sent must survive.
      */
     private static Predicate<JsonToken> floating(int bits, DoubleUnaryOperator narrow) {
