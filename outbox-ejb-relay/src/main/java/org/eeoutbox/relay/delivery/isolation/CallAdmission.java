@@ -94,7 +94,7 @@ public final class CallAdmission {
         }
         boolean behindQuickCalls =
                 !expectedSlow && (!alike.isEmpty() || running.stream().noneMatch(call -> call.isSlow(now)));
-        return switch (roomInPool(turn, ofConsumer, ofTenant, now)) {
+        return switch (roomInPool(turn, ofConsumer, ofTenant, behindQuickCalls, now)) {
             case ENOUGH -> Answer.BEGIN;
             case UNKNOWN -> Answer.UNKNOWN;
             case NONE -> behindQuickCalls ? shortWait(turn) : longWait(turn);
@@ -171,12 +171,17 @@ public final class CallAdmission {
     }
 
     /** Rule 5: a further call must leave free connections for the application. Logs a lasting shortage. */
-    private Room roomInPool(ConsumerTurn turn, List<ConsumerTurn> ofConsumer, List<ConsumerTurn> ofTenant, long now) {
+    private Room roomInPool(
+            ConsumerTurn turn,
+            List<ConsumerTurn> ofConsumer,
+            List<ConsumerTurn> ofTenant,
+            boolean behindQuickCalls,
+            long now) {
         if (!turn.subject.usesDefaultPool() || !needsPool(turn.consumer, now)) {
             return Room.ENOUGH;
         }
         boolean keepWholeReserve = !isUnlikelyToHang(turn.subject.isRetry(), ofTenant);
-        Room room = pool.room(keepWholeReserve);
+        Room room = behindQuickCalls ? pool.roomBehindQuickCalls(keepWholeReserve) : pool.room(keepWholeReserve);
         boolean hasSlowCalls = ofConsumer.stream().anyMatch(call -> call.isSlow(now));
         if (room == Room.NONE && hasSlowCalls && pool.isShort(keepWholeReserve)) {
             turn.consumer.log.poolReserved(ofConsumer.size());
@@ -256,7 +261,7 @@ public final class CallAdmission {
         if (answer == Answer.BEGIN) {
             turn.startedAt = clock.getAsLong();
             if (subject.usesDefaultPool()) {
-                pool.add();
+                pool.add(turn);
             }
             running.add(turn);
             ConsumerState state = turn.state();
@@ -278,7 +283,7 @@ public final class CallAdmission {
 
     synchronized void leave(ConsumerTurn turn) {
         if (running.remove(turn) && turn.subject.usesDefaultPool()) {
-            pool.remove();
+            pool.remove(turn);
         }
     }
 

@@ -28,9 +28,6 @@ public final class PoolMeter {
     /** The wait for the first connection, or for the database. PgBouncer queues requests meanwhile, and refuses none. */
     private static final long TIMEOUT_MILLIS = 100;
 
-    /** Requests must not pile up at an empty pool, but one count that hangs on dead sockets must not prevent all later ones. */
-    private static final int MAX_UNFINISHED = PoolReserve.MAX_RESERVE + 1;
-
     /** The connection requests of one count. They begin together once all threads have started, so connections are held only briefly. */
     private static final class Requests {
         final CompletableFuture<Boolean> begun = new CompletableFuture<>();
@@ -53,6 +50,9 @@ public final class PoolMeter {
     private final ThreadFactory threads;
     private final AtomicInteger unfinished = new AtomicInteger();
 
+    /** Requests must not pile up at an empty pool, but one count that hangs on dead sockets must not prevent all later ones. */
+    private int maxUnfinished = PoolReserve.MAX_RESERVE + 1;
+
     /**
      * Creates a meter whose {@code pool} borrows a connection as
      * {@link org.eeoutbox.internal.consumer.ConsumerSupport#holdConnection} does.
@@ -64,7 +64,8 @@ public final class PoolMeter {
 
     /** How many connections could be borrowed at once, up to {@code wanted}. */
     int count(int wanted) {
-        if (unfinished.get() > MAX_UNFINISHED) {
+        maxUnfinished = Math.max(maxUnfinished, wanted);
+        if (unfinished.get() > maxUnfinished) {
             return 0;
         }
         Requests requests = new Requests();

@@ -3,9 +3,12 @@ package org.eeoutbox.relay.delivery.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve.Room;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,13 @@ class PoolReserveTest {
             },
             clock::get);
 
+    private final Deque<Object> running = new ArrayDeque<>();
+
+    private void begin() {
+        running.push(new Object());
+        reserve.add(running.peek());
+    }
+
     /** Begins calls for as long as there is room, and returns their number. */
     private int fill(boolean expectedSlow, int connectionsEach) {
         int calls = 0;
@@ -31,7 +41,7 @@ class PoolReserveTest {
             if (reserve.room(expectedSlow) != Room.ENOUGH) {
                 break;
             }
-            reserve.add();
+            begin();
             free -= connectionsEach;
             calls++;
         }
@@ -61,7 +71,7 @@ class PoolReserveTest {
         fill(true, 1);
         counts.clear();
 
-        reserve.remove();
+        reserve.remove(running.pop());
 
         assertThat(fill(true, 1)).isOne();
         assertThat(counts).isEmpty();
@@ -92,7 +102,7 @@ class PoolReserveTest {
     })
     void onlyFiveCountsWithoutProgressAreAShortage(String results, boolean shortage) {
         for (int call = 0; call < 12; call++) {
-            reserve.add();
+            begin();
         }
 
         for (String result : results.split(" ", -1)) {
@@ -108,25 +118,42 @@ class PoolReserveTest {
     @Test
     void roomIsCountedAgainAfterTenSecondsSinceTheApplicationMayNeedMoreNow() {
         free = 20;
-        reserve.add();
+        begin();
         reserve.count();
         free = 0;
 
         clock.addAndGet(Duration.ofSeconds(10).toNanos() - 1);
         assertThat(fill(true, 0)).isOne();
-        reserve.remove();
+        reserve.remove(running.pop());
         clock.addAndGet(Duration.ofSeconds(10).toNanos());
 
         assertThat(fill(true, 0)).isZero();
     }
 
     @Test
+    void aCallThatBeginsDuringACountIsNotTakenToHoldAConnection() {
+        var self = new AtomicReference<PoolReserve>();
+        self.set(new PoolReserve(
+                wanted -> {
+                    self.get().remove("ends");
+                    self.get().add("waits for a connection");
+                    return wanted;
+                },
+                clock::get));
+        self.get().add("ends");
+
+        self.get().count();
+
+        assertThat(self.get().room(true)).isEqualTo(Room.UNKNOWN);
+    }
+
+    @Test
     void theNextIncidentBeginsWithANewCount() {
-        reserve.add();
+        begin();
         reserve.count();
         assertThat(reserve.room(false)).isEqualTo(Room.NONE);
 
-        reserve.remove();
+        reserve.remove(running.pop());
 
         assertThat(reserve.room(false)).isEqualTo(Room.UNKNOWN);
     }
