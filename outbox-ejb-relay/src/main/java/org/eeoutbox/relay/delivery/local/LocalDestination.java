@@ -125,7 +125,8 @@ public final class LocalDestination implements Destination {
     private void submit(LocalClaim.Link link, Consumer<SendResult> result) {
         CompletableFuture<SendResult> ended = new CompletableFuture<>();
         UUID id = link.row.event().id();
-        DeliveryJob job = shared.source().submit(id, new RowTask(link, ahead, ended::complete));
+        DeliveryJob job = shared.source()
+                .submit(id, new RowTask(link, ahead, ended::complete), () -> ended.complete(SendResult.ABORTED));
         sends.put(id, job);
         var unused = ended.thenAccept(outcome -> {
             sends.remove(id, job);
@@ -140,7 +141,8 @@ public final class LocalDestination implements Destination {
 
     @Override
     public int capacity() {
-        return shared.gate().holdsJobsOf(store.name()) ? 0 : shared.source().capacity();
+        JobSource source = shared.source();
+        return shared.gate().holdsJobsOf(store.name()) ? 0 : source.capacity() + source.extraCapacity();
     }
 
     @Override

@@ -102,6 +102,11 @@ final class JobRun {
         batcher.observe(onDedicatedThread ? 0 : Math.min(calls, group == null ? 1 : group.events()), now - takenAt);
     }
 
+    /** Reports the run's duration to its source's {@link LookAhead}. */
+    void reportToLookAhead(DeliveryJob.Next next, long now) {
+        job.source.lookAhead.ran(group == null && !replaced && next.finish() != null, now - takenAt, now);
+    }
+
     /** Reports the run's duration to the {@link RetryShare}s of the channel's sources. */
     void reportToShares(List<JobSource> sources, long now) {
         if (job.task.isRetry() && deferredUntil != null) {

@@ -21,11 +21,14 @@ public final class JobSource {
 
     final RetryShare retries = new RetryShare();
 
+    final LookAhead lookAhead;
+
     private final AtomicInteger deferred = new AtomicInteger();
 
     JobSource(ChannelJobs jobs, Batcher batching) {
         this.jobs = jobs;
         this.batching = batching;
+        this.lookAhead = new LookAhead(jobs.now());
     }
 
     /** Adds a job behind the others of its lane. */
@@ -33,6 +36,30 @@ public final class JobSource {
         DeliveryJob job = new DeliveryJob(this, lane, task);
         jobs.locked(() -> jobs.lanes.add(job));
         return job;
+    }
+
+    /**
+     * Adds a job that has a lane to itself, and may use the {@link #extraCapacity}. If it then does not start soon, it is removed
+     * and {@code onWithdrawal} runs. That happens under the scheduler's lock, so it must not block.
+     */
+    public DeliveryJob submit(Object lane, DeliveryJob.Task task, Runnable onWithdrawal) {
+        DeliveryJob job = new DeliveryJob(this, lane, task);
+        jobs.locked(() -> {
+            if (capacity() <= 0) {
+                lookAhead.add(new LookAhead.Queued(job, onWithdrawal, jobs.now()));
+            }
+            jobs.lanes.add(job);
+        });
+        return job;
+    }
+
+    void withdrawOverdueJobs(long now) {
+        lookAhead.expire(now, overdue -> {
+            if (jobs.lanes.withdraw(overdue.job())) {
+                load.decrementAndGet();
+                overdue.onWithdrawal().run();
+            }
+        });
     }
 
     /**
@@ -67,6 +94,11 @@ public final class JobSource {
         // The load is read first, because a call that becomes slow gives up its thread before it leaves the load.
         int busy = load.get();
         return jobs.threads.usable() * batching.size() - busy;
+    }
+
+    /** How many jobs may wait beyond the {@link #capacity}, because calls are quick. A batch gathers its jobs itself. */
+    public int extraCapacity() {
+        return batching.size() == 1 ? lookAhead.extraJobs(jobs.now()) : 0;
     }
 
     /** Whether a retry should be submitted next, if there is also a first attempt. */

@@ -85,6 +85,15 @@ final class Lanes {
         return requireNonNull(lanes.get(first.lane));
     }
 
+    /** Removes a job and returns true, if it is ready. */
+    boolean withdraw(DeliveryJob job) {
+        boolean wasReady = (job.task.isRetry() ? readyRetries : ready).remove(job);
+        if (wasReady) {
+            finish(job);
+        }
+        return wasReady;
+    }
+
     /** Lets the next job of the lane run. */
     void finish(DeliveryJob job) {
         finish(job, 1);

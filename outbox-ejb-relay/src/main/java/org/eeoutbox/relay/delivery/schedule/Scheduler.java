@@ -195,13 +195,20 @@ public final class Scheduler {
         if (finish != null && !run.abandoned) {
             finish.run();
         }
-        jobs.sources.forEach(JobSource::announceCapacity);
+        if (!run.replaced && run.job.source.extraCapacity() > 0) {
+            // A quick run frees only its own source's capacity, and waking the others' workers would cost as much as
+            // its call.
+            run.job.source.announceCapacity();
+        } else {
+            jobs.sources.forEach(JobSource::announceCapacity);
+        }
     }
 
     private void release(JobRun run, DeliveryJob.Next next) {
         jobs.runs.remove(run);
         run.reportTo(batcher, jobs.now());
         run.reportToShares(jobs.sources, jobs.now());
+        run.reportToLookAhead(next, jobs.now());
         endDeferrals();
         gate.ended(run.job.task, run.replaced);
         if (run.onDedicatedThread) {
@@ -259,6 +266,7 @@ public final class Scheduler {
         while (!jobs.stopped) {
             long now = jobs.now();
             jobs.runs.forEach(run -> watchdog.inspect(run, now));
+            jobs.sources.forEach(source -> source.withdrawOverdueJobs(now));
             boolean complete = jobs.threads.fill(this::serve, watchdog::unexpected);
             boolean deferring = endDeferrals();
             long wait = jobs.lanes.advance(now);
