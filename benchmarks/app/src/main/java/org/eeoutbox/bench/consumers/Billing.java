@@ -33,7 +33,7 @@ public class Billing {
         bill(event);
     }
 
-    /** Local delivery with four calls at once. */
+    /** Local delivery on the defaults. */
     @Incoming("default-concurrency")
     @Idempotent("default-concurrency")
     public void defaultConcurrency(@ConsumedEvent(type = TYPE) OrderPlaced event) {
@@ -82,7 +82,7 @@ public class Billing {
         bill(event);
     }
 
-    /** Through outbox-kafka, with four calls at once. */
+    /** Through outbox-kafka, on the defaults. */
     @Incoming("own-default")
     @Idempotent("own-default")
     public void ownDefault(OrderPlaced event) {

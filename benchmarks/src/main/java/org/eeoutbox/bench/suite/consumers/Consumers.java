@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 @Command(name = "consumers", header = "Throughput and latency of consumers.", description = """
         Fails if an effect is missing, repeated or out of order. --baseline needs --tables local, and
         compares the servers' CPU time per event. Its tables:
-          four-calls     local and Kafka consumers at concurrency 4, and
+          defaults       local and Kafka consumers on the defaults, and
                          Spring Modulith's listeners
           local          local delivery on eight threads, like those listeners
           batches        local delivery with batch-size 50 and 1
@@ -68,7 +68,7 @@ public final class Consumers implements Subcommand {
     private static final String WAR = Checkout.APP + "/target/bench-consumers.war";
     private static final String KAFKA_QUICKSTART = "integration-tests/servers/quickstart";
     private static final List<String> TABLES = List.of(
-            Target.FOUR_CALLS,
+            Target.DEFAULTS,
             "local",
             "kafka",
             "heap",

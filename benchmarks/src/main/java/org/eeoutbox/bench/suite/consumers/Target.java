@@ -6,9 +6,9 @@ import static org.eeoutbox.bench.suite.consumers.Variant.FAILING;
 import static org.eeoutbox.bench.suite.consumers.Variant.FAILING_BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_BATCHED;
-import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_FOUR_CALLS;
+import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_DEFAULTS;
 import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL;
-import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL_FOUR_CALLS;
+import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL_DEFAULTS;
 import static org.eeoutbox.bench.suite.consumers.Variant.MODULITH;
 import static org.eeoutbox.bench.suite.consumers.Variant.NAMASTACK;
 import static org.eeoutbox.bench.suite.consumers.Variant.NAMASTACK_WITH_INBOX;
@@ -41,7 +41,7 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
     /** The name in {@code --tables} that selects every target of the warm server, apart from a baseline's. */
     static final String EVERY = "targets";
 
-    static final String FOUR_CALLS = "four-calls";
+    static final String DEFAULTS = "defaults";
 
     /** The start of a Markdown table of ratios. */
     static final String HEADING = "| ratio | measured | target | result |\n|---|---|---|---|";
@@ -57,22 +57,22 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
     private static final String LATENCY = "latency";
 
     private static final List<Target> ALL = List.of(
-            fourCalls("local delivery / Spring Modulith", LOCAL_FOUR_CALLS, MODULITH, 2),
-            fourCalls("from Kafka / local", KAFKA_FOUR_CALLS, LOCAL_FOUR_CALLS, 0.8),
+            onDefaults("local delivery / Spring Modulith", LOCAL_DEFAULTS, MODULITH, 2),
+            onDefaults("from Kafka / local", KAFKA_DEFAULTS, LOCAL_DEFAULTS, 0.8),
             new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
             new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
             namastack("an inbox on both sides", LOCAL, NAMASTACK_WITH_INBOX),
             namastack("an inbox on neither side", WITHOUT_INBOX, NAMASTACK),
             namastack("an inbox in EE Outbox only", LOCAL, NAMASTACK),
-            namastack("an inbox on both sides, EE Outbox with `concurrency=4`", LOCAL_FOUR_CALLS, NAMASTACK_WITH_INBOX),
+            namastack("an inbox on both sides, EE Outbox on the defaults", LOCAL_DEFAULTS, NAMASTACK_WITH_INBOX),
             new Target("`batch-size=50` / 1, local", BATCHED, LOCAL, 3, List.of("batches")),
             new Target("`batch-size=50` / 1, from Kafka", KAFKA_BATCHED, KAFKA, 3, List.of("kafka-batches")),
             new Target("`on-failure=park` / `retry`", LOCAL, RETRYING, 0.95, List.of("quarantine")),
             new Target("`batch-size=50` / 1, with 1% failing", FAILING_BATCHED, FAILING, 1, List.of("failures")),
             new Target("p50 from commit to effect, `batch-size=50` / 1", BATCHED, LOCAL, 1.1, List.of(LATENCY)));
 
-    private static Target fourCalls(String ratio, Variant subject, Variant baseline, double bound) {
-        return new Target("with `concurrency=4`, " + ratio, subject, baseline, bound, List.of(FOUR_CALLS));
+    private static Target onDefaults(String ratio, Variant subject, Variant baseline, double bound) {
+        return new Target("on the defaults, " + ratio, subject, baseline, bound, List.of(DEFAULTS));
     }
 
     private static Target namastack(String work, Variant own, Variant peer) {

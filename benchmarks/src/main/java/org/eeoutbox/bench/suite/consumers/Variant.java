@@ -14,7 +14,7 @@ enum Variant {
     MODULITH("Spring Modulith", ""),
     WITHOUT_INBOX("local, without the inbox", "without-inbox"),
     NAMASTACK("namastack-outbox", ""),
-    LOCAL_FOUR_CALLS("local, `concurrency=4`", "default-concurrency"),
+    LOCAL_DEFAULTS("local, on the defaults", "default-concurrency"),
     NAMASTACK_WITH_INBOX("namastack-outbox with an inbox", ""),
     LOCAL("EE Outbox, local", "outbox"),
     BASELINE("the baseline, local", "outbox"),
@@ -22,7 +22,7 @@ enum Variant {
     BATCHED("local, `batch-size=50`", "batched"),
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
-    KAFKA_FOUR_CALLS("Kafka, `concurrency=4`", "own-default"),
+    KAFKA_DEFAULTS("Kafka, on the defaults", "own-default"),
     KAFKA("Kafka", "own"),
     KAFKA_BATCHED("Kafka, `batch-size=50`", "own-batched");
 
@@ -58,18 +58,15 @@ enum Variant {
     }
 
     boolean readsKafka() {
-        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_FOUR_CALLS;
+        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_DEFAULTS;
     }
 
     boolean isLocalChannel() {
         return !isPeer() && !readsKafka();
     }
 
-    private int concurrency() {
-        return switch (this) {
-            case LOCAL_FOUR_CALLS, KAFKA_FOUR_CALLS -> 4;
-            default -> readsKafka() ? KAFKA_THREADS : LOCAL_THREADS;
-        };
+    private boolean isOnDefaults() {
+        return this == LOCAL_DEFAULTS || this == KAFKA_DEFAULTS;
     }
 
     boolean hasFailures() {
@@ -82,7 +79,9 @@ enum Variant {
         if (readsKafka()) {
             configuration.putAll(KafkaFeed.channel(lab, channel, channel, "outbox-kafka"));
         }
-        configuration.put(prefix + "concurrency", Integer.toString(concurrency()));
+        if (!isOnDefaults()) {
+            configuration.put(prefix + "concurrency", Integer.toString(readsKafka() ? KAFKA_THREADS : LOCAL_THREADS));
+        }
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {
             configuration.put(prefix + "batch-size", "50");
         }

@@ -26,7 +26,7 @@ class TargetTest {
                         List.of(Variant.LOCAL, Variant.NAMASTACK_WITH_INBOX),
                         List.of(Variant.WITHOUT_INBOX, Variant.NAMASTACK),
                         List.of(Variant.LOCAL, Variant.NAMASTACK),
-                        List.of(Variant.LOCAL_FOUR_CALLS, Variant.NAMASTACK_WITH_INBOX));
+                        List.of(Variant.LOCAL_DEFAULTS, Variant.NAMASTACK_WITH_INBOX));
     }
 
     @Test
