@@ -88,16 +88,18 @@ public record SubscriptionTable(Sql sql) {
 
     /** Returns the parking channels of the paused consumers. */
     public Set<String> paused() throws SQLException {
-        return Set.copyOf(sql.list(
-                row -> Parking.channel(row.getString("channel"), row.getString("consumer")),
-                "SELECT channel, consumer FROM outbox_subscription WHERE paused_since IS NOT NULL"));
+        return parkingChannelsWith("paused_since");
     }
 
     /** Returns the parking channels of the consumers that only an operator removes. */
     Set<String> kept() throws SQLException {
+        return parkingChannelsWith("kept_since");
+    }
+
+    private Set<String> parkingChannelsWith(String column) throws SQLException {
         return Set.copyOf(sql.list(
                 row -> Parking.channel(row.getString("channel"), row.getString("consumer")),
-                "SELECT channel, consumer FROM outbox_subscription WHERE kept_since IS NOT NULL"));
+                "SELECT channel, consumer FROM outbox_subscription WHERE " + column + " IS NOT NULL"));
     }
 
     /** Locks the rows in the order of {@link #report}. */
