@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.eeoutbox.internal.connector.ReceiveTransaction;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.support.BrokerReceiver;
+import org.eeoutbox.internal.support.MemoryFailures;
 import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.jms.Uncommitted.Step;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
     private final JmsSettings settings;
     private final JmsClient client;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final MemoryFailures memoryFailures = new MemoryFailures(System::nanoTime);
     private final Object lock = new Object();
 
     /** The messages of the open transaction. Only the loop's thread replaces them, under the lock. */
@@ -115,6 +117,9 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
 
     @Override
     public Failure failed(Throwable failure) {
+        if (MemoryFailures.isOne(failure)) {
+            return memoryFailures.add(settings.channel, settings.destination, failure);
+        }
         String cause = Objects.requireNonNull(
                 JmsFailure.ofChannel(settings, "receive from '" + settings.destination + "'", failure)
                         .getMessage());

@@ -22,7 +22,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.connector.StatusReporter;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.eeoutbox.internal.support.BrokerReceiver;
+import org.eeoutbox.internal.support.MemoryFailures;
 
 /**
  * One Kafka consumer, from joining its group to leaving it. It never runs a subscriber's code, so it keeps polling however long
@@ -105,6 +107,11 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
             take(consumer.poll(full.isEmpty() ? POLL : POLL_WHILE_FULL));
         } catch (InvalidOffsetException e) {
             positions.reset(e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (MemoryFailures.isOne(e)) {
+                state.hugeRecords().pollFailed(HeapLimit.exceeded(e).getMessage());
+            }
+            throw e; // The consumer may have passed records that it has not returned.
         }
     }
 
@@ -218,6 +225,7 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
         wanted.addAll(pausedUntil.keySet());
         wanted.addAll(positions.resetting());
         wanted.addAll(partitions.inDoubt());
+        wanted.addAll(state.hugeRecords().toPause(wanted));
         Set<TopicPartition> surplus = new HashSet<>(consumer.paused());
         surplus.retainAll(partitions.ids()); // The client may still list a revoked one.
         if (!surplus.equals(wanted)) {
@@ -260,6 +268,8 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
     public void onPartitionsAssigned(Collection<TopicPartition> ids) {
         commits.joined(ids);
         own(ids);
+        // The poll that has joined the group goes on to fetch.
+        consumer.pause(ids.stream().filter(state.hugeRecords()::isSuspect).toList());
         if (!joined || !ids.isEmpty()) {
             state.assigned();
         }

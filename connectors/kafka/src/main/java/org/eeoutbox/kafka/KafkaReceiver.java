@@ -105,6 +105,9 @@ final class KafkaReceiver implements BrokerReceiver<ReceivedRecord> {
 
     @Override
     public void redeliver(ReceivedRecord record, Throwable failure) {
+        if (failure instanceof Error) {
+            record.reportBlocked("has failed with " + failure.getClass().getSimpleName());
+        }
         record.reread("its subscriber has thrown an exception", failure);
     }
 

@@ -92,12 +92,16 @@ final class Messages implements AutoCloseable {
                 if (failure == null) {
                     ack();
                 } else {
-                    state.blocked(partition.id(), record.offset(), "cannot be sent to the dead-letter topic");
+                    reportBlocked("cannot be sent to the dead-letter topic");
                     reread("it could not be sent to '" + settings.deadLetterTopic() + "'", failure);
                 }
                 partition.assignment().end();
                 return null;
             });
+        }
+
+        void reportBlocked(String why) {
+            state.blocked(partition.id(), record.offset(), why);
         }
 
         /** Revoking keeps the partition's later records from overtaking this one. */

@@ -188,4 +188,9 @@ final class Partition {
         OptionalLong first = committable();
         return first.isEmpty() || end == UNKNOWN ? Double.NaN : (double) (Math.max(end, position) - first.getAsLong());
     }
+
+    /** False while the position or the end is unknown. */
+    synchronized boolean isReadToEnd() {
+        return end != UNKNOWN && position >= end;
+    }
 }

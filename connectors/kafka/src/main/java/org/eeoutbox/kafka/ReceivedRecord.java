@@ -28,6 +28,10 @@ final class ReceivedRecord implements Message<Object>, Assignment.Member, Envelo
         this.outcome = outcome;
     }
 
+    void reportBlocked(String why) {
+        outcome.reportBlocked(why);
+    }
+
     void reread(String why, Throwable cause) {
         outcome.reread(why, cause);
     }

@@ -25,8 +25,10 @@ import org.eeoutbox.internal.connector.IncomingStatus;
 import org.eeoutbox.internal.connector.StatusReporter;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.eeoutbox.internal.support.BrokerReceiver.Failure;
 import org.eeoutbox.internal.support.BrokerReceiver.Recovery;
+import org.eeoutbox.internal.support.MemoryFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,7 @@ final class ReceiverState {
     private final LongSupplier clock;
     private final LogLimiter limiter;
     private final EmptyTopics emptyTopics;
+    private final HugeRecordSearch hugeRecords;
     private final Map<TopicPartition, Blockage> blockages = new ConcurrentHashMap<>();
     private @Nullable Survey survey;
     private long answeredAt;
@@ -78,6 +81,11 @@ final class ReceiverState {
         this.clock = clock;
         this.limiter = new LogLimiter(clock);
         this.emptyTopics = new EmptyTopics(settings);
+        this.hugeRecords = new HugeRecordSearch(partitions, clock);
+    }
+
+    HugeRecordSearch hugeRecords() {
+        return hugeRecords;
     }
 
     /** A new consumer has no evidence. */
@@ -156,6 +164,7 @@ final class ReceiverState {
                 .or(() -> joined || reachedBroker ? Optional.empty() : silentBrokers(now))
                 .or(() -> silentCoordinator(joined, commits))
                 .or(() -> owned.isEmpty() ? silentBrokers(now) : silentPartitions(owned, now))
+                .or(() -> hugeRecords.problem().map(text -> new Problem("memory", text, now)))
                 .or(() -> blockage(now))
                 .or(() -> missing);
         if (problem.isPresent()) {
@@ -316,6 +325,12 @@ final class ReceiverState {
                     + ", and has taken over its partitions. Give each node its own, and restart this one.";
             KafkaLog.DEAD.log(settings.channel(), text);
             return new Failure(text, Recovery.STOP);
+        }
+        if (MemoryFailures.isOne(failure)) {
+            String text = "Cannot receive from " + settings.topics() + ". "
+                    + HeapLimit.exceeded(failure).getMessage();
+            log("memory", text, failure);
+            return new Failure(text, Recovery.RETRY);
         }
         String kind = kindOf(failure);
         String text = explain(failure);

@@ -15,6 +15,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.connector.AggregateGate;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.support.BrokerReceiver;
+import org.eeoutbox.internal.support.MemoryFailures;
 import org.eeoutbox.internal.support.ReceiveLoop;
 import org.eeoutbox.internal.trace.ParentSpan;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
     /** The default priority changes nothing for a queue. A stream rejects it, and AMQP has no other way to recognize one. */
     private static final Map<String, Object> NO_STREAM = Map.of("x-priority", 0);
 
+    /** The client has no exception of its own for a body above the limit that {@link RabbitConnections} sets. */
+    private static final String BODY_TOO_LARGE = "Message body is too large";
+
     /** A validated incoming channel. */
     record Source(
             String channel,
@@ -71,6 +75,7 @@ final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
     private final Source source;
     private final ExchangeMarker marker;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
+    private final MemoryFailures memoryFailures = new MemoryFailures(System::nanoTime);
     private volatile @Nullable Session current;
 
     // Whether the log still lacks the end of what it has last reported. Only the receive loop uses them.
@@ -114,6 +119,9 @@ final class QueueReceiver implements BrokerReceiver<ReceivedMessage> {
     @Override
     public Failure failed(Throwable failure) {
         String reason = Replies.describe(failure);
+        if (MemoryFailures.isOne(failure) || reason.contains(BODY_TOO_LARGE)) {
+            return memoryFailures.add(source.channel(), source.queue().name(), failure);
+        }
         if (reason.contains("rabbit_stream_queue")) {
             reason =
                     "it is a stream, and streams are not supported, since they do not remember what was acked. Consume a"

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.eeoutbox.internal.host.Threads;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of one channel, and creates their threads. Thread-safe. */
@@ -60,7 +61,7 @@ final class RabbitConnections implements ThreadFactory {
         factory.setHandshakeTimeout(timeoutMillis);
         factory.setChannelRpcTimeout(timeoutMillis);
         factory.setRequestedHeartbeat(HEARTBEAT_SECONDS);
-        factory.setMaxInboundMessageBodySize(MAX_BODY_BYTES + 1);
+        factory.setMaxInboundMessageBodySize((int) Math.min(MAX_BODY_BYTES, HeapLimit.RECEIVE.bytes()) + 1);
         factory.setThreadFactory(this);
         factory.setExceptionHandler(new ForgivingExceptionHandler() {
             @Override

@@ -15,12 +15,15 @@ final class Demand<M> {
     private final BrokerReceiver<M> receiver;
     private final Consumer<M> subscriber;
     private final Executor delivery;
+    private final Consumer<Error> onDeath;
     private long requested;
     private boolean mayHaveMessages;
     private boolean emitting;
     private boolean closed;
 
-    Demand(BrokerReceiver<M> receiver, Consumer<M> subscriber, Executor delivery) {
+    /** {@code onDeath} gets an error after which no further message is passed on. */
+    Demand(BrokerReceiver<M> receiver, Consumer<M> subscriber, Executor delivery, Consumer<Error> onDeath) {
+        this.onDeath = onDeath;
         this.receiver = receiver;
         this.subscriber = subscriber;
         this.delivery = delivery;
@@ -58,6 +61,15 @@ final class Demand<M> {
     }
 
     private void emit() {
+        try {
+            emitAll();
+        } catch (Error e) {
+            onDeath.accept(e);
+            throw e;
+        }
+    }
+
+    private void emitAll() {
         for (M message = next(); message != null; message = next()) {
             try {
                 subscriber.accept(message);

@@ -55,7 +55,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         this.onError = onError;
         this.status = status;
         this.demand = new Demand<>(
-                receiver, onNext, task -> Objects.requireNonNull(delivery).execute(task));
+                receiver, onNext, task -> Objects.requireNonNull(delivery).execute(task), this::died);
     }
 
     /**
@@ -147,6 +147,11 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
         demand.awaitIdle(timeout);
     }
 
+    private void died(Error cause) {
+        String fix = cause instanceof OutOfMemoryError ? "Raise -Xmx, and restart" : "Restart";
+        end("It has failed with " + cause.getClass().getSimpleName() + ". " + fix + " the application.", true);
+    }
+
     private void end(String cause, boolean needsRestart) {
         demand.close();
         status.stopped(cause, needsRestart);
@@ -186,6 +191,9 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
             }
         } catch (InterruptedException serverStops) {
             // The flag stays clear, so that the receiver can close.
+        } catch (Error e) {
+            died(e);
+            throw e;
         } finally {
             end("Its thread has ended. Restart the application.", false);
             // As a task, since the executor cannot wake a thread that has replaced a dropped one.

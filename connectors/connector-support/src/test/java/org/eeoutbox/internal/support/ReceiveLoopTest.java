@@ -73,6 +73,17 @@ class ReceiveLoopTest {
     }
 
     @Test
+    void anErrorThatEndsTheDeliveryStopsTheChannel() throws InterruptedException {
+        loop.request(1);
+        fetch("unpollable");
+
+        expect("finish", "close", "released");
+        assertThat(status.current().state()).isEqualTo(State.STOPPED);
+        assertThat(status.current().detail()).contains("OutOfMemoryError");
+        assertThat(status.current().needsRestart()).isTrue();
+    }
+
+    @Test
     void aFailedClientIsReplacedAndOpeningAnotherIsNoEvidence() throws InterruptedException {
         fetches.add(() -> {
             status.receiving("a queue");
@@ -217,7 +228,11 @@ class ReceiveLoopTest {
 
         @Override
         public String poll() {
-            return messages.poll();
+            String message = messages.poll();
+            if ("unpollable".equals(message)) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+            return message;
         }
 
         @Override
