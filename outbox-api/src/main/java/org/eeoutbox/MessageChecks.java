@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,12 +65,11 @@ final class MessageChecks {
         }
     }
 
-    static void headers(String type, Map<String, String> headers) {
-        int length = 0;
-        for (Map.Entry<String, String> header : headers.entrySet()) {
-            length += header.getKey().length() + header.getValue().length();
-        }
-        if (length > MAX_HEADERS) {
+    /** A parked copy has the headers that another producer has sent, so the limit does not apply to it. */
+    static void headers(String type, @Nullable String channel, Map<String, String> headers) {
+        long length = HeaderLength.of(headers);
+        if (length > MAX_HEADERS
+                && (channel == null || ParkingChannel.parse(channel).isEmpty())) {
             throw new OutboxMessageException("The headers of the event of type '" + type + "' have " + length
                     + " characters in total; the limit is " + MAX_HEADERS
                     + ". Put the content into the payload.");

@@ -30,7 +30,7 @@ public final class OutboxMessage {
     /** The most characters that a content type may have. */
     public static final int MAX_CONTENT_TYPE = 100;
 
-    /** The most characters that the names and values of all headers may have together. */
+    /** The most characters that the names and values of all headers may have together, except in a parked copy. */
     public static final int MAX_HEADERS = 65_536;
 
     private final String aggregateType;
@@ -62,7 +62,7 @@ public final class OutboxMessage {
         this.delay = builder.delay;
         this.availableAt = delay == null ? builder.availableAt : MessageChecks.timeAfter(type, delay);
         this.cancellable = builder.cancellable;
-        MessageChecks.headers(type, headers);
+        MessageChecks.headers(type, channel, headers);
         if (availableAt != null) {
             MessageChecks.delay(type, availableAt, ordered);
         } else if (cancellable) {

@@ -35,6 +35,12 @@ public record ParkingChannel(String channel, String consumer) {
      */
     public static final String FAILURE = "outbox.failure";
 
+    /**
+     * The {@code format} of a copy whose headers exceed {@link OutboxMessage#MAX_HEADERS}. Release 13 would quarantine
+     * such a row as unreadable, but leaves one of an unknown format to a newer node.
+     */
+    public static final int LONG_HEADERS_FORMAT = 4;
+
     /** How much of a shortened name precedes its hash. */
     private static final int KEPT_LENGTH = OutboxMessage.MAX_CHANNEL - 9;
 

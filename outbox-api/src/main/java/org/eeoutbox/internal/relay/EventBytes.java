@@ -1,6 +1,5 @@
 package org.eeoutbox.internal.relay;
 
-import java.util.Map;
 import org.eeoutbox.OutboxEvent;
 
 /** What an event in memory counts towards {@code outbox.relay.batch-bytes}. */
@@ -15,10 +14,6 @@ public final class EventBytes {
      * @return the bytes of its payload, plus the characters of its headers
      */
     public static long of(OutboxEvent event) {
-        long bytes = event.message().payloadSize();
-        for (Map.Entry<String, String> header : event.message().headers().entrySet()) {
-            bytes += header.getKey().length() + header.getValue().length();
-        }
-        return bytes;
+        return event.message().payloadSize() + HeaderLength.of(event.message().headers());
     }
 }

@@ -18,7 +18,9 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.payload.SharedPayload;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
@@ -39,23 +41,22 @@ final class EventWriter {
     /** MariaDB takes statements of up to 16 MB unless it is told otherwise, and the text of a payload may need escapes. */
     private static final int BYTES_PER_STATEMENT = 4_000_000;
 
-    private static final String INSERT = "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ")";
-    private static final String INSERT_DELAYED =
-            "INSERT INTO outbox_waiting (" + EventColumns.CAPTURED + ", available_at, reason)";
-
     private final CallerSql verbatim;
     private final CallerSql sql;
     private final Dialect dialect;
     private final Optional<EntityCapture> entities;
     private final Function<Map<String, String>, String> headerColumn;
 
+    /** Whether the event is a parked copy that needs {@link ParkingChannel#LONG_HEADERS_FORMAT}. */
+    private final boolean longHeaders;
+
     /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this(sql, schema, Optional.empty(), escapingFor(sql, schema));
+        this(sql, schema, Optional.empty(), escapingFor(sql, schema), /* longHeaders= */ false);
     }
 
     EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
-        this(sql, schema, Optional.of(entities), escapingFor(sql, schema));
+        this(sql, schema, Optional.of(entities), escapingFor(sql, schema), /* longHeaders= */ false);
     }
 
     private static Function<Map<String, String>, String> escapingFor(TransactionSql sql, Schema schema) {
@@ -63,17 +64,19 @@ final class EventWriter {
         return headers -> Headers.toColumn(headers, replaced);
     }
 
-    /** A writer for one event, whose headers have been encoded for its database. */
-    static EventWriter withHeaderColumn(TransactionSql sql, Schema schema, String column) {
-        return new EventWriter(sql, schema, Optional.empty(), headers -> column);
+    /** A writer for one parked copy, whose headers have been encoded for its database. */
+    static EventWriter forCopy(TransactionSql sql, Schema schema, OutboxMessage copy, String column) {
+        return new EventWriter(sql, schema, Optional.empty(), headers -> column, !HeaderLength.fits(copy.headers()));
     }
 
     private EventWriter(
             TransactionSql sql,
             Schema schema,
             Optional<EntityCapture> entities,
-            Function<Map<String, String>, String> headerColumn) {
+            Function<Map<String, String>, String> headerColumn,
+            boolean longHeaders) {
         this.headerColumn = headerColumn;
+        this.longHeaders = longHeaders;
         this.verbatim = sql;
         this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
@@ -178,8 +181,11 @@ final class EventWriter {
 
     private void insert(List<PendingEvent> events, Map<PendingEvent, Long> sequences) {
         for (List<PendingEvent> some : chunks(events, event -> event.message().payloadSize())) {
-            insert(INSERT, some.stream().filter(event -> !event.isDelayed()).toList(), sequences);
-            insert(INSERT_DELAYED, some.stream().filter(PendingEvent::isDelayed).toList(), sequences);
+            insert(
+                    intoEvents(),
+                    some.stream().filter(event -> !event.isDelayed()).toList(),
+                    sequences);
+            insert(intoWaiting(), some.stream().filter(PendingEvent::isDelayed).toList(), sequences);
         }
     }
 
@@ -216,29 +222,43 @@ final class EventWriter {
 
     private void insertCounted(PendingEvent event) {
         List<Object> parameters = new ArrayList<>();
-        dialect.insertCounted(sql, increment(event.aggregate(), 1), INSERT, row(event, parameters), parameters);
+        dialect.insertCounted(sql, increment(event.aggregate(), 1), intoEvents(), row(event, parameters), parameters);
     }
 
     private static Counter increment(Aggregate aggregate, int count) {
         return new Counter(aggregate.channel(), aggregate.type(), aggregate.id(), count);
     }
 
-    /** The values of {@link EventColumns#CAPTURED} but the sequence. */
+    private String intoEvents() {
+        return "INSERT INTO outbox_event (" + columns() + ")";
+    }
+
+    private String intoWaiting() {
+        return "INSERT INTO outbox_waiting (" + columns() + ", available_at, reason)";
+    }
+
+    private String columns() {
+        return longHeaders ? "format, " + EventColumns.CAPTURED : EventColumns.CAPTURED;
+    }
+
+    /** The values of {@link #columns} but the sequence. */
     private String row(PendingEvent event, List<Object> parameters) {
         OutboxMessage message = event.message();
-        return String.join(
-                ", ",
-                bind("?", event.shard().channel(), parameters),
-                bind("?", event.storedShard(), parameters),
-                bind(dialect.uuidParameter(), event.id().toString(), parameters),
-                bind("?", message.aggregateType(), parameters),
-                bind("?", message.aggregateId(), parameters),
-                bind("?", message.type(), parameters),
-                bind("?", message.version(), parameters),
-                bind("?", message.contentType(), parameters),
-                bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
-                bind("?", headerColumn.apply(event.headers()), parameters),
-                bind("?", SharedPayload.of(message), parameters));
+        String format = longHeaders ? ParkingChannel.LONG_HEADERS_FORMAT + ", " : "";
+        return format
+                + String.join(
+                        ", ",
+                        bind("?", event.shard().channel(), parameters),
+                        bind("?", event.storedShard(), parameters),
+                        bind(dialect.uuidParameter(), event.id().toString(), parameters),
+                        bind("?", message.aggregateType(), parameters),
+                        bind("?", message.aggregateId(), parameters),
+                        bind("?", message.type(), parameters),
+                        bind("?", message.version(), parameters),
+                        bind("?", message.contentType(), parameters),
+                        bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
+                        bind("?", headerColumn.apply(event.headers()), parameters),
+                        bind("?", SharedPayload.of(message), parameters));
     }
 
     /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */

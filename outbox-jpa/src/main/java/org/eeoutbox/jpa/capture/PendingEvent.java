@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.jpa.store.ShardHash;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
@@ -23,7 +24,7 @@ record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId 
         int shard = shard(message.aggregateType(), message.aggregateId(), shards);
         Map<String, String> headers = new TreeMap<>(message.headers());
         Map<String, String> traced = trace.headers(new TraceContext.Created(message, id.toString(), channel));
-        if (length(headers) + length(traced) <= OutboxMessage.MAX_HEADERS) {
+        if (HeaderLength.of(headers) + HeaderLength.of(traced) <= OutboxMessage.MAX_HEADERS) {
             headers.putAll(traced);
         }
         return new PendingEvent(id, message, time, new ShardId(channel, shard), headers);
@@ -35,12 +36,6 @@ record PendingEvent(UUID id, OutboxMessage message, Instant occurredAt, ShardId 
 
     static int shard(String aggregateType, String aggregateId, int shards) {
         return ShardHash.of(aggregateType, aggregateId, shards);
-    }
-
-    private static int length(Map<String, String> headers) {
-        return headers.entrySet().stream()
-                .mapToInt(header -> header.getKey().length() + header.getValue().length())
-                .sum();
     }
 
     boolean isDelayed() {

@@ -60,7 +60,7 @@ public final class RowReader implements Sql.Mapper<Row> {
         String headers = row.getString(at.content.headers);
         byte[] payload = row.getBytes(at.content.payload);
         int format = row.getInt(at.format);
-        if (format > EventTable.FORMAT && !isRequest(format)) {
+        if (format > EventTable.FORMAT && !isParkingFormat(format)) {
             message = placeholder(aggregate, sequence.isPresent());
             fault = new RowFault(true, "The row has format " + format + "; this release knows " + EventTable.FORMAT);
         } else {
@@ -100,8 +100,10 @@ public final class RowReader implements Sql.Mapper<Row> {
                 (payload == null ? 0L : payload.length) + (headers == null ? 0 : headers.getBytes(UTF_8).length));
     }
 
-    private boolean isRequest(int format) {
-        return (format == ReprocessRequest.FORMAT || format == ReprocessRequest.CATCH_UP_FORMAT)
+    private boolean isParkingFormat(int format) {
+        return (format == ReprocessRequest.FORMAT
+                        || format == ReprocessRequest.CATCH_UP_FORMAT
+                        || format == ParkingChannel.LONG_HEADERS_FORMAT)
                 && ParkingChannel.parse(shard.channel()).isPresent();
     }
 

@@ -56,7 +56,7 @@ record RetryLog(ConsumerSettings settings, LogLimiter limiter) {
         String channel = settings.channel();
         String cause =
                 "the consumer is paused, and the event cannot be parked, so it blocks later ones until the consumer"
-                        + " is resumed. Its headers may be too long, or the database's encoding may lack a character of its key or type.";
+                        + " is resumed. It may be too large for this node's heap, its connector may have deserialized it, or the database's encoding may lack a character of its key or type.";
         ConsumerLog.RETRYING.limited(
                 limiter, channel + " unparked", null, event, channel, named(" for", consumer), cause);
     }

@@ -10,6 +10,7 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.log.Log;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.FailureText;
@@ -91,12 +92,10 @@ public final class RecordedFailure {
         return NONE.equals(copy.headers().get(ParkedCopy.FAILURE));
     }
 
-    /** Whether a stack trace fits into a copy's headers. The trace must not make the event too large to park. */
+    /** A stack trace must not push a copy's headers over the limit, above which release 13 cannot deliver it. */
     private static boolean hasRoomForTrace(OutboxMessage copy) {
-        int used = copy.headers().entrySet().stream()
-                .mapToInt(header -> header.getKey().length() + header.getValue().length())
-                .sum();
-        return used + 2 * MAX_TRACE < OutboxMessage.MAX_HEADERS;
+        long used = HeaderLength.of(copy.headers());
+        return used + 2 * MAX_TRACE < OutboxMessage.MAX_HEADERS || used > OutboxMessage.MAX_HEADERS;
     }
 
     public static Optional<Failure> of(OutboxMessage copy, String consumer) {

@@ -105,9 +105,13 @@ class ParkedCopyTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedRatherThanCut() {
+    void headersAboveTheLimitOfAFiredEventAreKeptWhole() {
         Envelope large = event(Map.of(), Map.of("large", "x".repeat(OutboxMessage.MAX_HEADERS)));
 
-        assertThatThrownBy(() -> ParkedCopy.of("in@billing", large, METHOD)).hasMessageContaining("the limit is 65536");
+        OutboxMessage copy = ParkedCopy.of("in@billing", large, METHOD);
+
+        assertThat(ParkedCopy.restore(copy, false).metadata().headers())
+                .containsAllEntriesOf(large.metadata().headers());
+        assertThatThrownBy(() -> copy.toBuilder().channel("in").build()).hasMessageContaining("the limit is 65536");
     }
 }

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import javax.sql.DataSource;
-import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.ClaimReader.Index;
 import org.eeoutbox.jpa.jdbc.Chunks;
@@ -24,6 +23,7 @@ import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.jdbc.Syntax;
+import org.eeoutbox.jpa.store.EventTable;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.backlog.BacklogPart.Kind;
 import org.eeoutbox.jpa.store.backlog.BacklogPart.Result;
@@ -233,7 +233,7 @@ public final class JdbcBacklog implements Backlog {
      * count.
      */
     boolean hasQuarantinedCopies(String channel) {
-        String copies = "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND format < " + ReprocessRequest.FORMAT;
+        String copies = "SELECT 1 FROM outbox_quarantine WHERE channel = ? AND NOT (" + EventTable.IS_REQUEST + ")";
         return query(sql -> sql.exists(copies + sql.syntax().limit(1), channel));
     }
 

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -291,10 +290,10 @@ class DiversionTest extends SickConsumerCase {
                 List.of(
                         Records.at(1, Records.paid("a", 1)),
                         Records.paid("diverted", 1),
-                        with(Records.paid("huge", 1), "note", "x".repeat(OutboxMessage.MAX_HEADERS))));
+                        new Envelope(Records.paid("object", 1).metadata(), new SickConsumers.Paid("object1"))));
 
-        awaitShipped(List.of("a1", "diverted1", "huge1"));
-        eventually().untilAsserted(() -> assertThat(billed()).contains("a1", "huge1"));
+        awaitShipped(List.of("a1", "diverted1", "object1"));
+        eventually().untilAsserted(() -> assertThat(billed()).contains("a1", "object1"));
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.eeoutbox.EventMetadata;
-import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.lab.DatabaseServer;
@@ -27,10 +26,11 @@ class PausedAfterFailureIT extends Deployed {
         return Postgres.builder().fsync(false).start();
     }
 
-    private static Envelope message(Map<String, String> headers) {
+    private static Envelope message() {
         Map<String, String> attributes =
                 Map.of("id", UUID.randomUUID().toString(), "source", "/other", "type", "order.placed");
-        return new Envelope(EventMetadata.of(attributes, headers), "{\"order\":\"42\",\"quantity\":1}".getBytes(UTF_8));
+        return new Envelope(
+                EventMetadata.of(attributes, Map.of()), "{\"order\":\"42\",\"quantity\":1}".getBytes(UTF_8));
     }
 
     private void pauseBilling(Node node) {
@@ -58,7 +58,7 @@ class PausedAfterFailureIT extends Deployed {
             throw new IllegalStateException("The tax service is down.");
         };
         Node node = deploy(Source.CONNECTOR, "retry");
-        CompletableFuture<Void> ack = node.receive(message(Map.of()));
+        CompletableFuture<Void> ack = node.receive(message());
         eventually(() -> !node.engine().stalledConsumers().isEmpty());
 
         pauseBilling(node);
@@ -79,7 +79,7 @@ class PausedAfterFailureIT extends Deployed {
             throw new RetryAfterException("Not now.", Duration.ofHours(1));
         };
         Node node = deploy(Source.CONNECTOR, "retry");
-        var unused = node.receive(message(Map.of()));
+        var unused = node.receive(message());
         eventually(() -> isRetrying(node));
 
         pauseBilling(node);
@@ -96,7 +96,8 @@ class PausedAfterFailureIT extends Deployed {
             throw new IllegalStateException("The tax service is down.");
         };
         Node node = deploy(Source.CONNECTOR, "park");
-        CompletableFuture<Void> ack = node.receive(message(Map.of("large", "x".repeat(OutboxMessage.MAX_HEADERS))));
+        // The outbox cannot store what a connector has deserialized.
+        CompletableFuture<Void> ack = node.receive(new Envelope(message().metadata(), new Shop.Placed("42", 1)));
         eventually(() -> isRetrying(node));
 
         try (ConsumerWarnings log = new ConsumerWarnings()) {
