@@ -2,9 +2,11 @@ package org.eeoutbox.internal.payload;
 
 import jakarta.json.JsonReader;
 import jakarta.json.JsonReaderFactory;
+import jakarta.json.JsonValue;
 import jakarta.json.bind.spi.JsonbProvider;
 import jakarta.json.spi.JsonProvider;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.host.ApplicationLoader;
@@ -43,6 +45,23 @@ public final class JsonProviders {
      */
     public static JsonReader reader(Reader json) {
         return READERS.createReader(json);
+    }
+
+    /**
+     * Parses received JSON into a tree.
+     *
+     * @param json its text
+     * @return its first value
+     * @throws jakarta.json.JsonException if it is malformed
+     * @throws FormatMismatchException if it is nested too deeply, or has too long a number
+     */
+    public static JsonValue read(String json) {
+        try (JsonTokens tokens = new JsonTokens(json)) {
+            tokens.skip(tokens.next());
+        }
+        try (JsonReader reader = reader(new StringReader(json))) {
+            return reader.readValue();
+        }
     }
 
     /**

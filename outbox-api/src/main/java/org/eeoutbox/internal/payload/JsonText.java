@@ -15,8 +15,10 @@ public final class JsonText {
      * @param json in UTF-8
      * @return without a byte order mark
      * @throws FormatMismatchException if it is not UTF-8
+     * @throws MessageTooLargeException if it exceeds {@link HeapLimit#PARSE}
      */
     public static String of(byte[] json) {
+        HeapLimit.PARSE.check(json);
         return withoutMark(Utf8Text.require(json));
     }
 

@@ -8,6 +8,8 @@ import java.util.Optional;
 /** Tells text from binary data. */
 public final class Utf8Text {
 
+    private static final char REPLACEMENT = 0xFFFD;
+
     private Utf8Text() {}
 
     /**
@@ -32,6 +34,11 @@ public final class Utf8Text {
      * @return empty unless they are UTF-8
      */
     public static Optional<String> of(byte[] bytes) {
+        // Unlike a decoder, this needs no buffer of twice the size. It replaces whatever is malformed.
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return Optional.of(text);
+        }
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()

@@ -5,15 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.payload.FormatMismatchException;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonText;
 
@@ -40,9 +38,14 @@ final class ConnectJson {
         if (Stream.of("{\"schema\":", "\"", "null").noneMatch(start -> startsWith(written, start))) {
             return Optional.of(written);
         }
-        // The value is wrapped in an array, so that the parser rejects trailing text.
-        try (JsonReader reader = JsonProviders.reader(new StringReader('[' + JsonText.of(written) + ']'))) {
-            JsonArray values = reader.readArray();
+        HeapLimit.PARSE.check(written);
+        String text = JsonText.ifUtf8(written).orElse(null);
+        if (text == null) {
+            return Optional.of(written);
+        }
+        try {
+            // The value is wrapped in an array, so that the parser rejects trailing text.
+            JsonArray values = JsonProviders.read('[' + text + ']').asJsonArray();
             if (values.size() > 1) {
                 return Optional.of(written);
             }
@@ -50,7 +53,7 @@ final class ConnectJson {
                 return object.keySet().equals(ENVELOPE) ? ofEnvelope(object, written) : Optional.of(written);
             }
             return content(values.get(0));
-        } catch (JsonException | IllegalArgumentException | FormatMismatchException notTheConverters) {
+        } catch (JsonException | IllegalArgumentException notTheConverters) {
             return Optional.of(written);
         }
     }

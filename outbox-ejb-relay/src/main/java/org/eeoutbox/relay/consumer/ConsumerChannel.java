@@ -143,6 +143,20 @@ public final class ConsumerChannel {
         return plan.retries().channel();
     }
 
+    /** Names the partition or queue that holds a message, for operators. The event is null if it cannot be read. */
+    public String placeOf(@Nullable Envelope event) {
+        if (event != null && event.metadata().offset().isPresent()) {
+            EventMetadata record = event.metadata();
+            return "at offset " + record.offset().getAsLong() + " of "
+                    + record.topic().orElse(name()) + "-" + record.partition().orElse(0);
+        }
+        Optional<String> source = incoming()
+                .flatMap(incoming -> Stream.of("queue.name", "destination", "address", "topic")
+                        .flatMap(attribute -> incoming.properties().value(attribute).stream())
+                        .findFirst());
+        return "in '" + source.orElse(name()) + "'";
+    }
+
     /** Turns a connector's message into an event. */
     public Envelope read(Object message) {
         return identify(context.support().read(message));

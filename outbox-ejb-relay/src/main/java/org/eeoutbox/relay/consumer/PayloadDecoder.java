@@ -91,6 +91,11 @@ final class PayloadDecoder {
         return deserializer instanceof InspectedSerializer own ? own::shapeOf : UNCHECKED;
     }
 
+    /** Whether a consumer takes neither bytes nor text. */
+    static boolean isParsed(Type type) {
+        return !type.equals(byte[].class) && !type.equals(String.class);
+    }
+
     /** Converts an event's payload to a consumer's type, or to null for a tombstone. */
     @Nullable
     Object decode(Envelope event, Choice choice) {
@@ -117,9 +122,8 @@ final class PayloadDecoder {
                             + type.getTypeName() + ". Configure the channel to deliver bytes.");
         }
         byte[] clear = decrypt(received, event.metadata());
-        Optional<PayloadFormat> format = type.equals(byte[].class) || type.equals(String.class)
-                ? Optional.empty()
-                : formats.forReading(event.metadata(), Types.raw(type));
+        Optional<PayloadFormat> format =
+                isParsed(type) ? formats.forReading(event.metadata(), Types.raw(type)) : Optional.empty();
         if (format.isPresent()) {
             // Upcasters work only on JSON. A format such as Avro reads earlier versions by its own rules.
             requireNotNewer(event.metadata(), version);
@@ -161,19 +165,19 @@ final class PayloadDecoder {
 
     /** Replaces an {@link UnlabelledCloudEvent} with its data, unless the consumer's class maps the whole envelope. */
     Envelope dataFor(Envelope event, Type type) {
-        if (event.metadata().attribute("specversion").isPresent() || !(event.payload() instanceof byte[] payload)) {
+        if (event.metadata().attribute("specversion").isPresent()
+                || !(event.payload() instanceof byte[] payload)
+                || !isParsed(type)
+                || !(shapes.apply(type) instanceof BeanShape bean)) {
             return event;
         }
         return UnlabelledCloudEvent.in(payload)
-                .filter(found -> !takesEnvelope(type, found, event.metadata()))
+                .filter(found -> !takesEnvelope(bean, found, event.metadata()))
                 .map(found -> new Envelope(event.metadata(), found.data()))
                 .orElse(event);
     }
 
-    private boolean takesEnvelope(Type type, UnlabelledCloudEvent found, EventMetadata event) {
-        if (!(shapes.apply(type) instanceof BeanShape bean)) {
-            return true;
-        }
+    private boolean takesEnvelope(BeanShape bean, UnlabelledCloudEvent found, EventMetadata event) {
         List<String> properties = bean.readNames();
         if (found.isTakenWholeBy(properties)) {
             return true;

@@ -10,6 +10,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.LostStateException;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.internal.payload.NameMismatchException;
 import org.eeoutbox.internal.payload.ValueMismatchException;
 
@@ -26,7 +27,11 @@ final class ReadFailures {
     static <T> T parse(Type type, String advice, Supplier<T> parser) {
         try {
             return parser.get();
-        } catch (LostStateException | ValueMismatchException | NameMismatchException | FormatMismatchException e) {
+        } catch (LostStateException
+                | ValueMismatchException
+                | NameMismatchException
+                | FormatMismatchException
+                | MessageTooLargeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
             List<Throwable> causes = Causes.of(e).toList();

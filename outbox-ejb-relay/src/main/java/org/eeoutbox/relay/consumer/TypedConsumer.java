@@ -1,5 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
+import static org.eeoutbox.relay.consumer.PayloadDecoder.isParsed;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.MissedEvents;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.payload.HeapLimit;
 
 /**
  * One consumer of one channel: the methods that share a {@linkplain Call#consumer name}, its retry policy and its inbox. Immutable.
@@ -149,6 +152,9 @@ public final class TypedConsumer {
                 continue;
             }
             Envelope taken = event;
+            if (event.payload() instanceof byte[] payload) {
+                (isParsed(choice.javaType()) ? HeapLimit.PARSE : HeapLimit.RECEIVE).check(payload);
+            }
             if (!choice.javaType().equals(byte[].class)) {
                 // The payload is deserialized before the call, whose timeout would blame the event for a slow schema
                 // registry.

@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -47,8 +45,8 @@ record UnlabelledCloudEvent(JsonObject envelope) {
     }
 
     private static Optional<JsonObject> objectIn(String text) {
-        try (JsonReader reader = JsonProviders.reader(new StringReader(text))) {
-            return reader.readValue() instanceof JsonObject json ? Optional.of(json) : Optional.empty();
+        try {
+            return JsonProviders.read(text) instanceof JsonObject json ? Optional.of(json) : Optional.empty();
         } catch (JsonException notAnObject) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.internal.relay.SlowCall;
 import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.relay.consumer.ConsumerSettings;
@@ -29,7 +30,13 @@ public final class ChannelStalls {
      */
     private static final Duration HANGING = Duration.ofMinutes(1);
 
-    private record Retry(String eventId, String error, int failures, long since, boolean requested) {}
+    private enum Reason {
+        FAILED,
+        REQUESTED,
+        TOO_LARGE
+    }
+
+    private record Retry(String eventId, String error, int failures, long since, Reason reason) {}
 
     private final ConsumerSettings settings;
     private final LongSupplier clock;
@@ -50,17 +57,23 @@ public final class ChannelStalls {
 
     /** Records that a message has failed, and stays unacked while it is retried. */
     void retrying(Object message, String eventId, Throwable cause) {
-        add(message, new Retry(eventId, FailureText.classes(cause), 1, clock.getAsLong(), false));
+        add(message, new Retry(eventId, FailureText.classes(cause), 1, clock.getAsLong(), Reason.FAILED));
     }
 
     /** Records that a message will be retried, because a consumer has failed or has requested a wait. */
     void retrying(Object message, String eventId, String consumer, Failure failure) {
         if (failure.kind() == Kind.WAIT) {
             String request = consumer + " has asked for a wait of " + failure.delay();
-            add(message, new Retry(eventId, request, 0, clock.getAsLong(), true));
+            add(message, new Retry(eventId, request, 0, clock.getAsLong(), Reason.REQUESTED));
         } else {
             retrying(message, eventId, failure.cause());
         }
+    }
+
+    /** Records that a message stays unacked, because this node can neither process nor park it. */
+    void tooLarge(Object message, String eventId, String place, MessageTooLargeException cause) {
+        String text = "The message " + place + " stays unacked, and later events wait for it. " + cause.getMessage();
+        add(message, new Retry(eventId, text, 1, clock.getAsLong(), Reason.TOO_LARGE));
     }
 
     private void add(Object message, Retry latest) {
@@ -72,7 +85,7 @@ public final class ChannelStalls {
                         next.error(),
                         earlier.failures() + next.failures(),
                         earlier.since(),
-                        next.requested()));
+                        next.reason()));
     }
 
     /** The time since the oldest message that is retried has first failed; empty if there is none on that channel. */
@@ -106,7 +119,7 @@ public final class ChannelStalls {
 
     /**
      * Returns the most serious reason why the channel makes no progress, given this node's slow calls. A failing event
-     * counts only after {@code slow-after}.
+     * counts only after {@code slow-after}, unless it is too large for the heap.
      */
     public Optional<StalledConsumer> find(List<SlowCall> slowCalls) {
         Long ended = endedAt;
@@ -115,8 +128,9 @@ public final class ChannelStalls {
             return Optional.of(stall(reason, null, age(ended)));
         }
         return failing()
+                .filter(retry ->
+                        retry.reason() == Reason.TOO_LARGE || age(retry.since()).compareTo(settings.slowAfter()) >= 0)
                 .min(Comparator.comparingLong(Retry::since))
-                .filter(oldest -> age(oldest.since()).compareTo(settings.slowAfter()) >= 0)
                 .map(oldest -> stall(describe(oldest), oldest.eventId(), age(oldest.since())))
                 .or(() -> slowCalls.stream()
                         .filter(call -> call.channel().equals(settings.channel()))
@@ -130,9 +144,12 @@ public final class ChannelStalls {
     }
 
     private String describe(Retry oldest) {
+        if (oldest.reason() == Reason.TOO_LARGE) {
+            return oldest.error();
+        }
         int others = retries.size() - 1;
         String failures = oldest.failures() == 1 ? "once" : oldest.failures() + " times";
-        return (oldest.requested()
+        return (oldest.reason() == Reason.REQUESTED
                         ? "The consumer " + oldest.error() + ", and later events wait too."
                         : "An event has failed " + failures + " (" + oldest.error()
                                 + "), and later events wait while it is retried.")

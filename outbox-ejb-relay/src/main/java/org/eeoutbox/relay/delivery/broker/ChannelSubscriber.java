@@ -81,7 +81,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private volatile @Nullable Subscription subscription;
     private volatile boolean stopped;
 
-    /** Whether a nack has stopped the connector, which delivers all unacked messages again after a restart. */
+    /** Whether a nack or an error has stopped the channel. The connector delivers all unacked messages again after a restart. */
     private volatile boolean halted;
 
     /**
@@ -207,6 +207,9 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
                     .apply(event == null ? () -> consumers.reader().apply(message) : () -> event);
             MessageTask task = new MessageTask(this, message, assignmentOf(message), event, delivery);
             source.submit(task.lane(), task);
+        } catch (Error e) {
+            halt(e); // No later message may be acked, since this one has no task.
+            throw e;
         } finally {
             requested.set(false);
         }
@@ -237,7 +240,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
     private @Nullable Envelope read(Message<?> message) {
         try {
             return consumers.reader().apply(message);
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError | VirtualMachineError e) {
             return null;
         }
     }
@@ -287,7 +290,7 @@ public final class ChannelSubscriber implements Subscriber<Message<?>> {
         return halted;
     }
 
-    /** Stops delivery and reports the failure after a nack has stopped the connector. */
+    /** Stops delivery and reports the failure after a nack has stopped the connector, or an error has dropped a message. */
     void halt(Throwable cause) {
         halted = true;
         ended(cause);

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.internal.trace.ParentSpan;
 import org.eeoutbox.relay.consumer.Call;
 import org.eeoutbox.relay.delivery.batch.BatchableTask;
@@ -132,6 +133,11 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
             DeliveryJob.Next next = action.is(NextAction.Type.ACK) ? ack() : retryOrGiveUp(action);
             responds = next.finish() != null;
             return responds || !assignment.isRevoked() ? next : drop();
+        } catch (Error e) {
+            // The scheduler logs it, and runs the task again.
+            window.failed(slot);
+            subscriber.stalls().retrying(this, id(), e);
+            throw e;
         } finally {
             if (!responds) {
                 assignment.end();
@@ -213,13 +219,20 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
         for (ConsumerProgress progress : Stream.concat(delivery.all().filter(ConsumerProgress::isOfLatestRun), waiting)
                 .toList()) {
             Optional<Failure> failure = progress.action().flatMap(NextAction::failure);
-            if (failure.isPresent()) {
-                subscriber
-                        .stalls()
-                        .retrying(this, event == null ? NO_ID : Call.idOf(event), progress.consumer(), failure.get());
-                return;
+            if (failure.isEmpty()) {
+                continue;
             }
+            if (failure.get().cause() instanceof MessageTooLargeException tooLarge) {
+                subscriber.stalls().tooLarge(this, id(), delivery.place(), tooLarge);
+            } else {
+                subscriber.stalls().retrying(this, id(), progress.consumer(), failure.get());
+            }
+            return;
         }
+    }
+
+    private String id() {
+        return event == null ? NO_ID : Call.idOf(event);
     }
 
     /** Finishes the job without an ack or nack. The connector delivers the message again, to this node or another. */

@@ -13,6 +13,7 @@ import org.eeoutbox.internal.consumer.ConsumerSupport;
 import org.eeoutbox.internal.consumer.DatabaseError;
 import org.eeoutbox.internal.kafka.RegistryUnavailableException;
 import org.eeoutbox.internal.log.Causes;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.consumer.TenantException;
@@ -82,6 +83,11 @@ public final class CallFailureClassifier {
                 && problem.retryAfter().isPresent()) {
             return new Failure(
                     Kind.TENANT_UNAVAILABLE, where, cause, problem.retryAfter().get());
+        }
+        Optional<Throwable> tooLarge =
+                causes(cause).filter(MessageTooLargeException.class::isInstance).findFirst();
+        if (tooLarge.isPresent()) {
+            return new Failure(Kind.PERMANENT, where, tooLarge.get());
         }
         if (causes(cause).anyMatch(this::isOutage)) {
             return new Failure(Kind.OUTAGE, where, cause);

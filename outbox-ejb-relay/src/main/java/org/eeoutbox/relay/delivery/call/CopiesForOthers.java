@@ -10,6 +10,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.log.LogLimiter;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
@@ -128,7 +129,7 @@ public final class CopiesForOthers {
                 && owed.toKeepSequence().stream().allMatch(each -> parkCopy(each, ParkedCopy.TAKEN_BY, route, row));
     }
 
-    /** An event that cannot be stored is only logged, so that it does not hold up this node's consumers. */
+    /** An event that no node can store is only logged, so that it does not hold up this node's consumers. One that a larger heap can store fails. */
     private boolean parkCopy(DescribedConsumer consumer, String purpose, Route route, @Nullable OutboxEvent row) {
         String name = Parking.channel(channel.name(), consumer.name());
         Route.Queue queue = queueToJoin(route, name);
@@ -137,6 +138,8 @@ public final class CopiesForOthers {
                     name, route.event(), queue.aggregate(), Map.entry(purpose, ParkedCopy.FOR_OTHER_NODE));
             return ConsumerParking.parkFor(
                     consumer.inbox(), queue.store(), route.isScheduled() ? ParkedCopy.inTurn(copy) : copy, row);
+        } catch (MessageTooLargeException e) {
+            throw e;
         } catch (OutboxMessageException e) {
             ConsumerLog.NOT_PARKED_FOR_OTHER_NODE.limited(
                     limiter,

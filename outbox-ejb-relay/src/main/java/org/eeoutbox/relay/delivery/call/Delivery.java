@@ -112,6 +112,11 @@ public abstract class Delivery implements StoreAffinity {
         return row;
     }
 
+    /** Says where a broker holds the message, such as "at offset 7 of orders-0". */
+    public String place() {
+        return "in its broker";
+    }
+
     /** The event with its tenant; null if it cannot be part of a batch. */
     public Routes.@Nullable Owned batchable() {
         return null;

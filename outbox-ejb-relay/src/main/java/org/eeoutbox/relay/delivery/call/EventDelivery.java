@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.delivery.isolation.CallSubject;
 import org.eeoutbox.relay.delivery.park.ConsumerParking;
@@ -53,7 +54,7 @@ final class EventDelivery extends Delivery {
         this.reader = reader;
         try {
             owned = reader.get();
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError | VirtualMachineError e) {
             // The first run reads the message again, and reports the failure.
         }
     }
@@ -76,6 +77,18 @@ final class EventDelivery extends Delivery {
 
     @Override
     protected TurnsResult giveTurns(CallSupervision supervision) {
+        try {
+            return deliver(supervision);
+        } catch (OutOfMemoryError e) {
+            if (row() != null) {
+                throw e; // The scheduler runs it again, which uses none of the row's attempts.
+            }
+            failAsAWhole(HeapLimit.exceeded(e));
+            return TurnsResult.RECORDED;
+        }
+    }
+
+    private TurnsResult deliver(CallSupervision supervision) {
         if (!channel.pauseCheck().admits(this)) {
             return TurnsResult.RECORDED;
         }
@@ -324,6 +337,12 @@ final class EventDelivery extends Delivery {
     private @Nullable OutboxEvent original() {
         LocalRow row = row();
         return row == null ? null : row.event();
+    }
+
+    @Override
+    public String place() {
+        Routes.Owned known = owned;
+        return channel.channel().placeOf(known == null ? null : known.event());
     }
 
     @Override

@@ -177,7 +177,7 @@ public final class Recipient {
                 consumer.skip(selection.event().metadata(), route.scope());
                 return CallVerdict.DONE;
             }
-        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
+        } catch (Exception | StackOverflowError e) { // Narayana throws a failed commit's RollbackException undeclared.
             return classifier.afterCall(consumer, failedBeforeCall(route.event(), e), route);
         }
         Optional<Failure> lateFailure = takeLateFailure(turn, attempt, selection);
@@ -374,7 +374,7 @@ public final class Recipient {
         }
     }
 
-    private Failure failedBeforeCall(Envelope event, Exception cause) {
+    private Failure failedBeforeCall(Envelope event, Throwable cause) {
         if (cause instanceof TenantException) {
             log.noTenant(event, cause);
         } else if (!(cause instanceof OutboxOrderException)) {

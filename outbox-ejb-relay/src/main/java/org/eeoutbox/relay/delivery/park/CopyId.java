@@ -2,7 +2,9 @@ package org.eeoutbox.relay.delivery.park;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.internal.consumer.EventOrder;
+import org.eeoutbox.internal.payload.SharedPayload;
 
 /** Derives a copy's id from what was received, so that a redelivery is parked once and different messages never merge. */
 final class CopyId {
@@ -62,7 +65,7 @@ final class CopyId {
                 && new EventOrder(headers).position().isPresent()) {
             headers.keySet().removeAll(OF_A_SEND);
         }
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        MessageDigest content = md5();
         Stream.concat(
                         Stream.of(
                                 copy.channel().orElseThrow(),
@@ -70,11 +73,28 @@ final class CopyId {
                                 copy.aggregateId(),
                                 copy.contentType()),
                         headers.entrySet().stream().flatMap(header -> Stream.of(header.getKey(), header.getValue())))
-                .forEach(text -> content.writeBytes((text.length() + ":" + text).getBytes(UTF_8)));
-        copy.payload().ifPresent(payload -> {
-            content.write('=');
-            content.writeBytes(payload);
-        });
-        return UUID.nameUUIDFromBytes(content.toByteArray());
+                .forEach(text -> content.update((text.length() + ":" + text).getBytes(UTF_8)));
+        byte[] payload = SharedPayload.of(copy);
+        if (payload != null) {
+            content.update((byte) '=');
+            content.update(payload);
+        }
+        return nameBased(content.digest());
+    }
+
+    /** Gives the same id as {@link UUID#nameUUIDFromBytes}, which would need the payload copied into one array with the rest. */
+    private static UUID nameBased(byte[] md5) {
+        md5[6] = (byte) ((md5[6] & 0x0f) | 0x30);
+        md5[8] = (byte) ((md5[8] & 0x3f) | 0x80);
+        ByteBuffer bits = ByteBuffer.wrap(md5);
+        return new UUID(bits.getLong(), bits.getLong());
+    }
+
+    private static MessageDigest md5() {
+        try {
+            return MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("The ids of parked events need MD5, which this JVM lacks.", e);
+        }
     }
 }

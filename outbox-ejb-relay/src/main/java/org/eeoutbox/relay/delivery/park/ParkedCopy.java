@@ -21,6 +21,8 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.RecordMetadata;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.payload.HeapLimit;
+import org.eeoutbox.internal.payload.SharedPayload;
 import org.eeoutbox.internal.payload.Utf8;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.internal.tenant.TenantNames;
@@ -142,7 +144,8 @@ public final class ParkedCopy {
         message.header(purpose.getKey(), purpose.getValue());
         BrokerRecord.detailsOf(metadata).forEach((name, value) -> message.header(OWN + name, encodable(value)));
         if (event.payload() instanceof byte[] payload) {
-            message.payload(payload);
+            HeapLimit.PARK.check(payload);
+            SharedPayload.set(message, payload);
         } else if (event.payload() != null) {
             throw new OutboxMessageException(
                     "The connector delivered a " + event.payload().getClass().getName()

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import org.eeoutbox.internal.payload.MessageTooLargeException;
 import org.eeoutbox.relay.consumer.ConsumerSettings.OnFailure;
 import org.eeoutbox.relay.consumer.RetryPolicy;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
@@ -128,6 +129,10 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
     private NextAction afterFailure(Failure failure, AttemptCounts counts) {
         if (parks() && failure.kind() != CallVerdict.Kind.OUTAGE) {
             return free(PARK, Duration.ZERO, failure, counts);
+        }
+        if (failure.cause() instanceof MessageTooLargeException) {
+            // A node with a larger heap can process the message, so it is neither skipped nor nacked.
+            return new Rules(source, OnFailure.RETRY, policy, jitter).useAttempt(failure, counts);
         }
         return switch (failure.kind()) {
             case OUTAGE -> waitForStore(failure, counts);

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -108,6 +110,48 @@ class SubscriberFailuresTest {
         scheduler.stop();
         scheduler.join(System.nanoTime() + Duration.ofMinutes(1).toNanos());
         log.close();
+    }
+
+    @Test
+    void anErrorInADeliveryIsAStallUntilItsRetrySucceeds() {
+        AtomicBoolean broken = new AtomicBoolean(true);
+        ChannelSubscriber subscriber = deliver(OnFailure.SKIP, supervision -> {
+            if (broken.get()) {
+                throw new StackOverflowError();
+            }
+            return CallVerdict.DONE;
+        });
+
+        until(() -> subscriber.stalls().find(List.of()).isPresent());
+        assertThat(subscriber.stalls().find(List.of()).orElseThrow().reason()).contains("StackOverflowError");
+        assertThat(steps).isEmpty();
+
+        broken.set(false);
+        until(() -> steps.contains("ack"));
+        assertThat(subscriber.stalls().find(List.of())).isEmpty();
+    }
+
+    @Test
+    void anErrorWhileAMessageIsReadIsLeftToItsDelivery() {
+        reader = message -> {
+            throw new StackOverflowError();
+        };
+
+        deliver(OnFailure.RETRY, supervision -> CallVerdict.DONE);
+
+        until(() -> steps.contains("ack"));
+    }
+
+    @Test
+    void anErrorThatDropsAMessageEndsTheChannel() {
+        reader = message -> {
+            throw new AssertionError();
+        };
+        ChannelSubscriber subscriber = subscriber(OnFailure.RETRY, supervision -> CallVerdict.DONE);
+
+        assertThatThrownBy(() -> subscriber.onNext(Message.of("payload"))).isInstanceOf(AssertionError.class);
+
+        assertHasEnded(subscriber);
     }
 
     @Test

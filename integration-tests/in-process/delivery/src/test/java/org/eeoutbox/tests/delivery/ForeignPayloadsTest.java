@@ -207,6 +207,27 @@ public class ForeignPayloadsTest {
     }
 
     @Test
+    void anEnvelopeWithAHugeNumberIsKeptWithItsCause() {
+        assertThat(errorOf(typed("order", cloudEvent("{\"id\":" + "9".repeat(300_000) + "}"))))
+                .contains("more than 1000 digits");
+    }
+
+    @Test
+    void aDeeplyNestedEnvelopeOfConnectIsKeptWithItsCause() {
+        String deep = "[".repeat(100_000) + "]".repeat(100_000);
+
+        assertThat(errorOf(typed("order", "{\"schema\":null,\"payload\":" + deep + "}")))
+                .contains("900 levels");
+    }
+
+    @Test
+    void aConsumerOfTextGetsAnEnvelopeUnparsed() {
+        receive(typed("text", cloudEvent("9".repeat(300_000))), typed("text", cloudEvent("[".repeat(100_000))));
+
+        assertThat(Effects.all()).containsExactly("text true", "text true");
+    }
+
+    @Test
     void anEmptyValueIsNamedAsTheCause() {
         assertThat(errorOf(typed("order", "")))
                 .contains("zero bytes", "tombstone")

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.UUID;
+import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.it.classes.ValueShop.Account;
@@ -47,6 +48,9 @@ abstract class SentValuesContract {
 
     @Inject
     Event<Object> events;
+
+    @Inject
+    Outbox appender;
 
     TestOutbox outbox;
 
@@ -281,6 +285,22 @@ abstract class SentValuesContract {
                         .aggregateId(id + 2)
                         .build()),
                 "900 levels");
+    }
+
+    @Test
+    void appendAndAConsumerOfTextParseNothing() {
+        String deep = "[".repeat(100_000) + "]".repeat(100_000);
+        for (String data : List.of("9".repeat(300_000), deep)) {
+            OutboxMessage message =
+                    message("text", "{'specversion':'1.0','data':" + data + "}").build();
+            ValueShop.RECEIVED.clear();
+
+            outbox.inTransaction(() -> appender.append(message));
+            outbox.relay();
+            outbox.receive(message);
+
+            assertThat(ValueShop.RECEIVED).containsExactly(payloadOf(message), payloadOf(message));
+        }
     }
 
     OutboxMessage last() {
