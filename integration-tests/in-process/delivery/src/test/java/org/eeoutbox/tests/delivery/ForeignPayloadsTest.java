@@ -174,7 +174,10 @@ public class ForeignPayloadsTest {
             receive(node, "off", record(cloudEvent(ORDER)));
         }
 
-        assertThat(Effects.all()).containsExactly("plain tea", "plain null", "off null");
+        assertThat(Effects.all()).containsExactly("plain tea");
+        assertThat(outbox.parked())
+                .as("the envelopes, which lack the class's item")
+                .hasSize(2);
     }
 
     @Test
