@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.jpa.db.postgresql.LowerBounds.Slice;
 import org.eeoutbox.jpa.dialect.ClaimReader;
 import org.eeoutbox.jpa.dialect.JointReader;
@@ -58,7 +58,7 @@ final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
     private final String poll = poll() + OutgrownTables.IN_POLL;
     private final LowerBounds bounds = new LowerBounds(System::nanoTime);
 
-    /** The shards whose last claim had a payload too large for {@link SmallRows}. */
+    /** The shards whose last claim had a row too large for {@link SmallRows}. */
     private final Set<ShardId> withLargeRows = ConcurrentHashMap.newKeySet();
 
     private volatile Set<String> outgrown = Set.of();
@@ -212,8 +212,14 @@ final class PostgreSqlClaimReader extends ClaimReader implements JointReader {
                 return small.get();
             }
         }
-        List<T> found = sql.list(mapper, eventsFrom(shard, from, rows, bytes, columns));
-        if (found.stream().anyMatch(row -> EventBytes.of(row.event()) > share)) {
+        LongAccumulator largest = new LongAccumulator(Math::max, 0);
+        Sql.Mapper<T> measuring = row -> {
+            largest.accumulate(row.getLong("bytes"));
+            return mapper.map(row);
+        };
+        List<T> found =
+                sql.list(measuring, eventsFrom(shard, from, rows, bytes, columns.append(SmallRows.BYTES_COLUMN)));
+        if (largest.get() > share) {
             withLargeRows.add(shard);
         } else {
             withLargeRows.remove(shard);

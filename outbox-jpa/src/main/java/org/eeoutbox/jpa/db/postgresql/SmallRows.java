@@ -26,6 +26,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SmallRows {
 
+    /** Adds the column {@code bytes} to a select list. */
+    static final String BYTES_COLUMN = ", " + ClaimReader.BYTES + " AS bytes";
+
     private static final Set<String> CONTENT = Set.of("headers", "payload");
 
     private static final String SELECT = "SELECT "
@@ -35,7 +38,7 @@ final class SmallRows {
                             ? "CASE WHEN " + ClaimReader.BYTES + " <= ? THEN " + column + " END AS " + column
                             : column)
                     .collect(Collectors.joining(", "))
-            + ", " + Source.EVENTS.extra() + ", " + ClaimReader.BYTES + " AS bytes";
+            + ", " + Source.EVENTS.extra() + BYTES_COLUMN;
 
     private static final String OF_SEVERAL_SHARDS = "SELECT f.*, n.number"
             + " FROM unnest(CAST(? AS integer[]), CAST(? AS bigint[])) n (number, low), LATERAL (" + SELECT
