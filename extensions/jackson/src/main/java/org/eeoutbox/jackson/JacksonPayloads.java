@@ -15,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.json.bind.annotation.JsonbTransient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
@@ -29,6 +30,7 @@ import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.internal.payload.LostStateException;
 import org.eeoutbox.internal.payload.RoundTrip;
 import org.eeoutbox.internal.payload.ValueShape;
+import org.eeoutbox.internal.payload.WriteLimit;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadSerializer;
 
@@ -107,7 +109,9 @@ public class JacksonPayloads implements PayloadSerializer, PayloadDeserializer, 
     @Override
     public byte[] serialize(Object event) {
         try {
-            return mapper.writeValueAsBytes(event);
+            ByteArrayOutputStream payload = WriteLimit.newBytes();
+            mapper.writeValue(payload, event);
+            return payload.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "Jackson cannot write a " + event.getClass().getName(), e);

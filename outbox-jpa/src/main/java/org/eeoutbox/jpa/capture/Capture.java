@@ -200,7 +200,7 @@ public class Capture implements Outbox {
         try {
             requireTransaction(type.type());
             classSettings.checkAtFire(type);
-            OutboxMessage message = payloads.message(type, event);
+            OutboxMessage message = payloads.message(type, event, config.maxPayloadBytes());
             type.idAccessor().checkAssigned(message.aggregateId(), event.getClass());
             CurrentDelivery.handling(event).ifPresent(delivery -> refuseLoop(delivery, message, type.channel()));
             add(message, call);

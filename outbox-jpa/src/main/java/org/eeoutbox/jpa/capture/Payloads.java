@@ -101,6 +101,17 @@ final class Payloads {
         }
     }
 
+    /** Writes an event, but gives up early on JSON that is far beyond {@code maxBytes}. */
+    OutboxMessage message(EventType type, Object event, int maxBytes) {
+        return protectionOf(type).limited(type, maxBytes, () -> message(type, event));
+    }
+
+    private Protection protectionOf(EventType type) {
+        return formats.all().isEmpty()
+                ? standard
+                : formatted(type).map(Formatted::protection).orElse(standard);
+    }
+
     OutboxMessage message(EventType type, Object event) {
         Formatted formatted = formats.all().isEmpty() ? null : formatted(type).orElse(null);
         if (formatted == null) {
@@ -126,11 +137,7 @@ final class Payloads {
     /** Whether an event has sensitive content, or cannot be inspected for it. */
     boolean mayBeSensitive(EventType type, Object event) {
         try {
-            return formatted(type)
-                    .map(Formatted::protection)
-                    .orElse(standard)
-                    .sensitiveValue(event)
-                    .isPresent();
+            return protectionOf(type).sensitiveValue(event).isPresent();
         } catch (OutboxException e) {
             return true;
         }

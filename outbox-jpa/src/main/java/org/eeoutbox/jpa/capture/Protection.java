@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxPayloadException;
@@ -16,6 +17,7 @@ import org.eeoutbox.internal.payload.InspectedSerializer;
 import org.eeoutbox.jpa.payload.ClassChecks;
 import org.eeoutbox.jpa.payload.ExposedFieldCheck;
 import org.eeoutbox.jpa.payload.PayloadInspector;
+import org.eeoutbox.jpa.payload.SizeLimit;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadFormat;
 import org.eeoutbox.spi.PayloadProtector;
@@ -129,6 +131,15 @@ final class Protection {
         }
         DescribedPayload payload = new DescribedPayload(inspected, classes, encrypted ? protector.orElseThrow() : null);
         return type.message(event, payload);
+    }
+
+    /** Limits a write by the outbox's own serializers. An application's serializer may call them, and then compress the result. */
+    OutboxMessage limited(EventType type, int maxBytes, Supplier<OutboxMessage> write) {
+        if (!(serializer instanceof InspectedSerializer)) {
+            return write.get();
+        }
+        boolean mayCompress = protector.isPresent() && !(protector.get() instanceof AesGcmProtector);
+        return SizeLimit.whileWriting(type.type(), maxBytes, mayCompress, write);
     }
 
     private boolean isProtected(Set<Class<?>> classes) {

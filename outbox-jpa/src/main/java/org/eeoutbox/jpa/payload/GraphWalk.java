@@ -172,6 +172,8 @@ final class GraphWalk {
     private void enqueue(@Nullable Object value, @Nullable AccessibleObject via, @Nullable Step parent) {
         if (value != null && !Shape.isScalar(value.getClass()) && queued.add(value)) {
             queue.add(new Step(value, parent == null ? 0 : parent.depth() + 1, via, parent));
+            // One collection may hold more objects than the queue has room for.
+            checkCount(objects + queue.size());
         }
     }
 
@@ -179,14 +181,18 @@ final class GraphWalk {
         if (depth >= MAX_DEPTH) {
             throw refusal("is nested more than " + MAX_DEPTH + " levels deep. Use a list instead of a chain.");
         }
-        if (++objects > MAX_OBJECTS) {
-            throw refusal("consists of more than " + MAX_OBJECTS + " objects. Send a reference to the data.");
-        }
+        checkCount(++objects);
         Shape shape = shapes.apply(value.getClass());
         if (classes.add(value.getClass())) {
             classes.addAll(shape.adapters);
         }
         return shape;
+    }
+
+    private void checkCount(int count) {
+        if (count > MAX_OBJECTS) {
+            throw refusal("consists of more than " + MAX_OBJECTS + " objects. Send a reference to the data.");
+        }
     }
 
     private static Collection<?> elements(Object value) {

@@ -48,7 +48,7 @@ public final class JsonbPayloadWriter {
             Jsonb guarded = provider.create()
                     .withConfig(config(new RecordGuard(new JohnzonRules.WithAnnotatedFields(visibility))))
                     .build();
-            standard = guarded::toJson;
+            standard = event -> JsonbText.of(guarded, event);
         } else {
             standard = new YassonWriter(provider.create(), config(visibility))::write;
         }

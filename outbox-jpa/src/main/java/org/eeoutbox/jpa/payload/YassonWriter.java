@@ -29,16 +29,16 @@ final class YassonWriter {
     String write(Object event) {
         Class<?> type = event.getClass();
         if (filtered.computeIfAbsent(type, YassonWriter::declaresEmptySubtype)) {
-            return jsonb.toJson(new FilteredEvent(event));
+            return JsonbText.of(jsonb, new FilteredEvent(event));
         }
         try {
-            return jsonb.toJson(event);
+            return JsonbText.of(jsonb, event);
         } catch (JsonbException e) {
             if (Causes.of(e).noneMatch(JsonGenerationException.class::isInstance)) {
                 throw e;
             }
             // The subtype may be behind an Object or a type variable.
-            String json = jsonb.toJson(new FilteredEvent(event));
+            String json = JsonbText.of(jsonb, new FilteredEvent(event));
             filtered.put(type, true);
             return json;
         }

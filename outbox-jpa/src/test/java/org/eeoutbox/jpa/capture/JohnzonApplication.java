@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import org.eeoutbox.internal.payload.PayloadCheck;
 import org.eeoutbox.internal.payload.PayloadOrigin;
+import org.eeoutbox.internal.payload.WriteLimit;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs in a class loader of {@link JohnzonTest}, so it is called through an interface of the JDK. */
@@ -34,7 +35,10 @@ public final class JohnzonApplication implements BinaryOperator<String> {
         Protection protection = new Protection(serializer, Optional.empty(), true);
         protection.check(event.getClass());
         protection.writtenParts(new SmallRyeConfigBuilder().build()).checkClass(event.getClass());
-        byte[] payload = protection.serializerOf(event).serialize(event);
+        byte[] payload = WriteLimit.during(
+                100_000,
+                () -> protection.serializerOf(event).serialize(event),
+                beginning -> new IllegalArgumentException("Too large: " + beginning.length()));
         protection.written(event);
         return new String(payload, UTF_8);
     }

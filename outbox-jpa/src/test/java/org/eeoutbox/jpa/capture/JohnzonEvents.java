@@ -56,6 +56,8 @@ public final class JohnzonEvents {
             case "WithTree" ->
                 new WithTree(Json.createObjectBuilder().add("a", "b").build());
             case "WithNamedGetter" -> new WithNamedGetter(TOTAL);
+            case "HugeBean" -> new WithText();
+            case "HugeRecord" -> new Renamed("x".repeat(1_000_000));
             case "ByFields" -> new ByFields("tea");
             default -> type(name).getConstructor().newInstance();
         };
@@ -68,6 +70,10 @@ public final class JohnzonEvents {
         } catch (ClassNotFoundException e) {
             return Class.forName(JohnzonEvents.class.getPackageName() + ".Annotated$" + name);
         }
+    }
+
+    public static class WithText {
+        public String text = "x".repeat(1_000_000);
     }
 
     public record Placed(UUID orderId, BigDecimal total) {}

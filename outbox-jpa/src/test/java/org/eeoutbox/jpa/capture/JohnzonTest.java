@@ -70,6 +70,13 @@ class JohnzonTest {
     }
 
     @Test
+    void writingStopsAtTheLimit() {
+        assertThatThrownBy(() -> alone.fire("HugeBean")).hasMessageMatching("Too large: \\d{5,6}");
+        assertThatThrownBy(() -> withYasson.fire("HugeBean")).hasMessageMatching("Too large: \\d{5,6}");
+        assertThatThrownBy(() -> withYasson.fire("HugeRecord")).hasMessageMatching("Too large: \\d{5,6}");
+    }
+
+    @Test
     void aDatePatternWithNamesNeedsALocale() throws Exception {
         withYasson.fire("FixedDates");
         assertThat(warnings).isEmpty();
