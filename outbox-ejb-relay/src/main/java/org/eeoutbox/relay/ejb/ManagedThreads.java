@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import javax.management.JMException;
 import javax.management.JMRuntimeException;
 import javax.management.ObjectName;
+import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.relay.node.Host;
 
 /**
@@ -18,15 +19,22 @@ final class ManagedThreads implements Host {
 
     private final DroppedThreads threads;
     private final ContextService contexts;
+    private volatile boolean stopping;
 
     ManagedThreads(DroppedThreads threads, ContextService contexts) {
         this.threads = threads;
         this.contexts = contexts;
     }
 
+    /** A stopping server may supply no thread. A worker gets the application's context from its {@link #parts} anyway. */
     @Override
     public Thread newThread(Runnable worker) {
-        return threads.newThread(worker, false);
+        return stopping ? Threads.daemon("outbox-stop", worker) : threads.newThread(worker, false);
+    }
+
+    @Override
+    public void stopping() {
+        stopping = true;
     }
 
     @Override

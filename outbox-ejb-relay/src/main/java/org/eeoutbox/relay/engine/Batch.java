@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.eeoutbox.internal.relay.EventBytes;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Claimed;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -102,7 +101,8 @@ final class Batch {
             lastPosition = events.get(readEvents - 1).event().position();
         }
         for (Claimed claimed : events) {
-            readBytes += EventBytes.of(claimed.event());
+            Send send = newSend.apply(claimed);
+            readBytes += send.bytes;
             Chain chain = Chain.of(claimed);
             if (busy.test(claimed)) {
                 skipped++;
@@ -112,7 +112,6 @@ final class Batch {
             if (sendable == limit || ended.contains(chain)) {
                 continue;
             }
-            Send send = newSend.apply(claimed);
             Send previous = chain.isOfOne() ? null : tails.put(chain, send);
             Optional<Failed> obstacle = rules.obstacle(claimed);
             if (obstacle.isPresent()) {

@@ -77,6 +77,7 @@ final class ClaimCycle {
                     sender.receive();
                 }
             }
+            ledger.releaseUnusedMemory();
             awaitAcks(transaction);
             settle(transaction);
         } finally {

@@ -53,7 +53,10 @@ final class ClaimSizer {
     }
 
     boolean mayClaim() {
-        return !relay.stop().requested() && room() > 0 && ledger.bytes() < config.batchBytes() && sender.hasCapacity();
+        return !relay.stop().requested()
+                && room() > 0
+                && ledger.bytes() < ledger.memory().limit()
+                && sender.hasCapacity();
     }
 
     /** Whether a transaction may take another shard. A channel that may be unavailable is probed with one. */
@@ -72,28 +75,35 @@ final class ClaimSizer {
     int jointShards() {
         boolean unlimited = channel.destination().capacity() == Destination.UNLIMITED
                 && !channel.shared().rate().applies();
-        return unlimited && !isProbing() ? room() / jointLimits().rows() : 0;
+        return unlimited && !isProbing() ? room() / jointRows() : 0;
     }
 
+    private int jointRows() {
+        return Math.min(JOINT_ROWS, config.batchSize());
+    }
+
+    /** Reserves the memory of a joint claim. */
     Limits jointLimits() {
-        return new Limits(
-                Math.min(JOINT_ROWS, config.batchSize()), config.batchBytes() - ledger.bytes(), config.maxHold());
+        return new Limits(jointRows(), reserve(1), config.maxHold());
     }
 
-    /** Shards that are claimed together share the memory that the ledger leaves. A probe takes a few events only. */
+    private long reserve(int claims) {
+        return ledger.memory().reserve(ledger.bytes(), claims);
+    }
+
+    /** Reserves a claim's memory. Shards that are claimed together share what the ledger leaves. A probe takes a few events only. */
     Limits limits(Shard shard, ClaimTransaction transaction) {
         int pacedRows = Math.max(MIN_ROWS, pacer.maxRows() - transaction.events());
         int throttledRows = Math.max(Shard.BURST - shard.streak, Math.min(adaptive.claimSize(now()), pacedRows));
         int allowed = Math.min(Math.max(MIN_ROWS, channel.maxRows()), throttledRows);
         int rows = Math.min(Math.min(room(), fullClaim(shard, transaction)), allowed);
-        long bytes = config.batchBytes() - ledger.bytes();
         if (isProbing()) {
-            return new Limits(Math.min(rows, PROBE_ROWS), bytes, config.maxHold());
+            return new Limits(Math.min(rows, PROBE_ROWS), reserve(1), config.maxHold());
         }
         int shards = Math.min(
                 MAX_SHARDS - transaction.batches().size(), 1 + channel.queue().ready());
         int share = Math.max(MIN_ROWS, room() / shards);
-        return new Limits(Math.min(rows, share), Math.max(1, bytes / shards), config.maxHold());
+        return new Limits(Math.min(rows, share), reserve(shards), config.maxHold());
     }
 
     /** The batch size; but less for a shard that is ahead of the others, and more for the only one with work. */

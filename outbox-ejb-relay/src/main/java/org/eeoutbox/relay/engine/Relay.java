@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,12 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.eeoutbox.OutboxStoreException;
-import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.host.Threads;
 import org.eeoutbox.spi.OutboxStore;
 import org.eeoutbox.spi.ShardId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes committed events: at least once, and the first deliveries of one aggregate's events in order.
@@ -34,44 +31,22 @@ public final class Relay {
     private static final long VISIBLE_NANOS = 30_000_000;
     private static final Duration INTERRUPT_TIME = Duration.ofSeconds(1);
 
-    /** A worker and the thread that runs it now. */
-    private static final class Post {
-        final Worker worker;
-        volatile Thread thread;
-
-        Post(Worker worker) {
-            this.worker = worker;
-        }
-
-        boolean isManned() {
-            Thread now = thread;
-            return now != null && now.isAlive();
-        }
-
-        void interrupt() {
-            Thread now = thread;
-            if (now != null) {
-                now.interrupt();
-            }
-        }
-    }
-
     private final OutboxStore store;
     private final StoreHealth health;
     private final Listeners listeners;
-    private final Family family;
+    private final RelayFamily family;
     private final RelayRuntime runtime;
     private final LongSupplier clock;
     private final StopSignal stop = new StopSignal();
     private final Map<String, Channel> channels = new HashMap<>();
-    private final List<Post> posts = new ArrayList<>();
+    private final List<WorkerThread> workers = new ArrayList<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private final ReentrantLock beat = new ReentrantLock();
     private volatile boolean running;
     private volatile boolean open;
 
     /**
-     * Makes a relay that does nothing yet.
+     * Makes a relay that does nothing yet. Once started, its workers keep their threads.
      *
      * @param store the outbox tables
      * @param destinations the way out
@@ -85,31 +60,28 @@ public final class Relay {
             Set<String> channels,
             RelayConfig config,
             RelayRuntime runtime) {
-        this(
-                store,
-                destinations,
-                new Family(config, Set.copyOf(channels), share(channels, destinations, config)),
-                runtime,
-                null);
-        this.channels.values().forEach(channel -> channel.destination().onCapacity(channel.shared()::capacityGrew));
+        this(store, destinations, new RelayFamily(channels, destinations, config), runtime, (Runnable) null);
     }
 
-    /** What a relay has in common with its siblings. */
-    private record Family(RelayConfig config, Set<String> opened, Map<String, SharedChannel> channels) {}
-
-    private static Map<String, SharedChannel> share(
-            Set<String> channels, Destinations destinations, RelayConfig config) {
-        Map<String, SharedChannel> shared = new LinkedHashMap<>();
-        Stream.concat(
-                        channels.stream(),
-                        destinations.consumers().stream().map(each -> Parking.channel(each.channel(), each.name())))
-                .forEach(name ->
-                        shared.put(name, new SharedChannel(config.policy(name).maxRate())));
-        return shared;
+    /**
+     * Creates the first relay of a family, which does nothing yet.
+     *
+     * @param demand runs, on any thread and perhaps under a lock, when {@link #startWorkers} has something to do. With it, a
+     *     worker has a thread only while it has work; if it is null, the workers keep their threads.
+     */
+    public Relay(
+            OutboxStore store,
+            Destinations destinations,
+            RelayFamily family,
+            RelayRuntime runtime,
+            @Nullable Runnable demand) {
+        this(store, destinations, family, runtime, new Worker.Role(demand, /* ofSibling= */ false));
+        channels.values().forEach(channel -> channel.destination().onCapacity(channel.shared()::capacityGrew));
     }
 
-    private Relay(OutboxStore store, Destinations destinations, Family family, RelayRuntime runtime, Runnable demand) {
-        RelayConfig config = family.config();
+    private Relay(
+            OutboxStore store, Destinations destinations, RelayFamily family, RelayRuntime runtime, Worker.Role role) {
+        RelayConfig config = family.config;
         this.store = store;
         this.family = family;
         this.runtime = runtime;
@@ -123,25 +95,20 @@ public final class Relay {
                 runtime.classifier(),
                 config,
                 new Backoff(retry.minDelay().toNanos(), retry.maxDelay().toNanos(), runtime.random()));
-        RelayContext context =
-                new RelayContext(store, health, destinations, config, clock, backoff, failures, listeners, stop);
-        for (String name : family.channels().keySet()) {
+        RelayContext context = new RelayContext(
+                store, health, destinations, config, clock, backoff, failures, listeners, stop, family.memory);
+        for (String name : family.channels.keySet()) {
             Channel channel = new Channel(
-                    name,
-                    destinations.byChannel().apply(name),
-                    family.channels().get(name),
-                    backoff,
-                    listeners);
+                    name, destinations.byChannel().apply(name), family.channels.get(name), backoff, listeners);
             this.channels.put(name, channel);
             channel.destination().onStored(shard -> wake(Set.of(shard)));
-            if (family.opened().contains(name)) {
+            if (family.opened.contains(name)) {
                 for (int i = 0; i < config.workers(); i++) {
-                    posts.add(new Post(new Worker(channel, context, runtime, demand)));
+                    workers.add(new WorkerThread(new Worker(channel, context, runtime, role)));
                 }
             } else {
-                // Only an operator's request comes here. A heartbeat starts the thread, unless
-                // somebody is told sooner.
-                posts.add(new Post(new Worker(channel, context, runtime, demand == null ? () -> {} : demand)));
+                // Only an operator's request comes here, so the worker never keeps its thread.
+                workers.add(new WorkerThread(new Worker(channel, context, runtime, role.onDemand())));
             }
         }
         store.offer(destinations.consumers());
@@ -157,7 +124,7 @@ public final class Relay {
      * @param demand runs, on any thread and perhaps under a lock, when {@link #startWorkers} has something to do
      */
     public Relay sibling(OutboxStore tables, Destinations sink, RelayRuntime own, Runnable demand) {
-        Relay sibling = new Relay(tables, sink, family, own, demand);
+        Relay sibling = new Relay(tables, sink, family, own, new Worker.Role(demand, /* ofSibling= */ true));
         sibling.started.set(true);
         sibling.running = true;
         return sibling;
@@ -165,7 +132,7 @@ public final class Relay {
 
     /** The channels that it serves. */
     public Set<String> channels() {
-        return family.opened();
+        return family.opened;
     }
 
     /**
@@ -182,14 +149,14 @@ public final class Relay {
         try {
             tryToOpen();
             running = true;
-            for (Post post : posts) {
-                if (post.worker.needsThread()) {
-                    man(post);
+            for (WorkerThread each : workers) {
+                if (each.worker.needsThread()) {
+                    each.startUnlessRunning(runtime.threads());
                 }
             }
         } catch (RuntimeException e) {
             stop.request(clock.getAsLong());
-            posts.forEach(post -> post.worker.ring());
+            workers.forEach(each -> each.worker.ring());
             throw e;
         } finally {
             beat.unlock();
@@ -208,12 +175,6 @@ public final class Relay {
         store.open(channels());
         runtime.backpressure().pacer().open(store);
         open = true;
-    }
-
-    private void man(Post post) {
-        Thread thread = runtime.threads().newThread(post.worker);
-        post.thread = thread;
-        thread.start();
     }
 
     /**
@@ -283,22 +244,20 @@ public final class Relay {
     }
 
     /**
-     * Starts a thread for each worker that needs one. Never reaches the store. To be called by one thread at a time, and
-     * regularly: a worker whose thread is just ending gets its next one in a later call.
+     * Starts a thread for each worker that needs one. Never reaches the store. Call it on demand, and also regularly, since a
+     * thread may die.
      *
      * @return whether any worker is at work
      */
     public boolean startWorkers() {
         boolean any = false;
-        for (Post post : posts) {
-            if (post.worker.needsThread() && !stop.requested()) {
+        for (WorkerThread each : workers) {
+            if (each.worker.needsThread() && !stop.requested()) {
                 any = true;
                 try {
-                    if (!post.isManned()) {
-                        man(post);
-                    }
+                    each.startUnlessRunning(runtime.threads());
                 } catch (RuntimeException e) {
-                    listeners.tell(each -> each.workerFailed(post.worker.channel(), e));
+                    listeners.tell(listener -> listener.workerFailed(each.worker.channel(), e));
                 }
             }
         }
@@ -355,37 +314,29 @@ public final class Relay {
 
     /** Stops several relays within one grace period. */
     public static void stop(List<Relay> relays, Duration grace) {
-        List<Post> posts = new ArrayList<>();
+        List<WorkerThread> workers = new ArrayList<>();
         for (Relay relay : relays) {
             if (relay.running) {
                 if (!relay.stop.requested()) {
                     relay.stop.request(relay.clock.getAsLong() + grace.toNanos());
                 }
-                posts.addAll(relay.posts);
+                workers.addAll(relay.workers);
             }
         }
-        posts.forEach(post -> post.worker.ring());
-        if (!ended(posts, grace.plus(SETTLE_TIME))) {
+        workers.forEach(each -> each.worker.ring());
+        if (!ended(workers, grace.plus(SETTLE_TIME))) {
             // A worker hangs in a driver or a connector: this is the only way to reach it.
-            posts.forEach(Post::interrupt);
-            ended(posts, INTERRUPT_TIME);
+            workers.forEach(WorkerThread::interrupt);
+            ended(workers, INTERRUPT_TIME);
         }
     }
 
-    private static boolean ended(List<Post> posts, Duration patience) {
+    private static boolean ended(List<WorkerThread> workers, Duration patience) {
         long until = System.nanoTime() + patience.toNanos();
         boolean all = true;
-        for (Post post : posts) {
-            all &= ended(post, Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
+        for (WorkerThread each : workers) {
+            all &= each.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
         }
         return all;
-    }
-
-    private static boolean ended(Post post, long millis) {
-        Thread thread = post.thread;
-        if (thread != null) {
-            Threads.await(() -> thread.join(millis));
-        }
-        return !post.isManned();
     }
 }

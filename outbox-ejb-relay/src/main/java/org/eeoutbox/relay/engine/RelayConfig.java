@@ -10,7 +10,7 @@ import org.eeoutbox.OutboxMessage;
  * How a relay works. The values are taken as they are; who reads them from somewhere checks them there.
  *
  * @param batchSize the most events of one claim, and the most that one worker has in flight
- * @param batchBytes the most payload bytes of one claim, exceeded by at most one event
+ * @param batchBytes the most bytes of payloads and headers that one worker holds, exceeded by at most one event; less if the heap is small
  * @param maxHold the longest that a shard's lock is held after its events were read
  * @param sendTimeout after which an unanswered send counts as failed; longer than the broker's client goes on trying,
  *     or a slow healthy send goes out twice

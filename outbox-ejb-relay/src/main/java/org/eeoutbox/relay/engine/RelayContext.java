@@ -13,10 +13,11 @@ record RelayContext(
         Backoff backoff,
         Failures failures,
         Listeners listeners,
-        StopSignal stop) {
+        StopSignal stop,
+        ClaimMemory memory) {
 
     RelayContext forOneThread() {
         return new RelayContext(
-                store.forOneThread(), health, destinations, config, clock, backoff, failures, listeners, stop);
+                store.forOneThread(), health, destinations, config, clock, backoff, failures, listeners, stop, memory);
     }
 }

@@ -18,6 +18,7 @@ final class SendLedger {
     private final RelayContext relay;
     private final Backoff lockBackoff;
     private final Reservations reservations;
+    private final ClaimMemory.Share memory;
     private final List<Batch> batches = new ArrayList<>();
 
     SendLedger(Channel channel, RelayContext relay, Backoff lockBackoff) {
@@ -25,6 +26,16 @@ final class SendLedger {
         this.relay = relay;
         this.lockBackoff = lockBackoff;
         this.reservations = new Reservations(channel.destination(), relay);
+        this.memory = relay.memory().newShare();
+    }
+
+    ClaimMemory.Share memory() {
+        return memory;
+    }
+
+    /** Lets other workers use the memory that this one has reserved for a claim, or no longer needs. */
+    void releaseUnusedMemory() {
+        memory.hold(bytes());
     }
 
     Reservations reservations() {
@@ -115,6 +126,7 @@ final class SendLedger {
                 batch.detach();
             }
         }
+        releaseUnusedMemory();
     }
 
     /** A last attempt to settle, regardless of the back-off. */

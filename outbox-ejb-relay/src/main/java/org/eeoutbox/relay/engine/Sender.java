@@ -26,7 +26,7 @@ final class Sender {
     /** How often an event has to fail beside others that are confirmed until it is its own fault. */
     private static final int PROOFS = 2;
 
-    /** One aggregate's pipeline may take this fraction of the batch's bytes, in case it is never acked. */
+    /** One aggregate's pipeline may take this fraction of the worker's bytes, in case it is never acked. */
     private static final int PIPELINE_SHARE = 8;
 
     /** The same for an aggregate that has its claim to itself, and whose last claim was acked. */
@@ -144,7 +144,7 @@ final class Sender {
         batch.pipelined = pipelines
                 && !batch.shard.stepwise
                 && !channel.inTrouble()
-                && ledger.overdueBytes() < relay.config().batchBytes() / 2;
+                && ledger.overdueBytes() < ledger.memory().limit() / 2;
         if (batch.pipelined) {
             sendAll(batch, heads);
         } else if (!heads.isEmpty()) {
@@ -157,7 +157,7 @@ final class Sender {
     private void sendAll(Batch batch, List<Send> heads) {
         List<Send> sends = new ArrayList<>(batch.sendable());
         boolean lone = relay.config().loneShardGrows() && batch.oneChain && batch.shard.flowing;
-        long maxBytes = relay.config().batchBytes() / (lone ? LONE_PIPELINE_SHARE : PIPELINE_SHARE);
+        long maxBytes = ledger.memory().limit() / (lone ? LONE_PIPELINE_SHARE : PIPELINE_SHARE);
         for (Send head : heads) {
             if (head.claimed.isReplay()) {
                 send(head);

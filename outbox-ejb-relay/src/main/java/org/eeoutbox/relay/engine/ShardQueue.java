@@ -30,6 +30,11 @@ final class ShardQueue {
         workers.add(worker);
     }
 
+    /** The worker's thread ends, so those that still have one are woken first. */
+    synchronized void leave(Mailbox worker) {
+        idle.remove(worker);
+    }
+
     /** Somebody saw work. A shard that waits for its time goes on waiting. */
     synchronized void ring(ShardId id) {
         Shard shard = shards.computeIfAbsent(id, Shard::new);

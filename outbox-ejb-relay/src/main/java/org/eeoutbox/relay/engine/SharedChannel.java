@@ -12,10 +12,10 @@ import org.jspecify.annotations.NullMarked;
 final class SharedChannel {
 
     private final RateLimit rate;
-    private final List<Mailbox> permanent = new CopyOnWriteArrayList<>();
 
-    /** Only those that have a thread, so that idle stores cost the busy ones nothing. */
-    private final List<Mailbox> onDemand = new CopyOnWriteArrayList<>();
+    // Only the workers that have a thread, so that idle ones cost the busy ones nothing.
+    private final List<Mailbox> ofFirstStore = new CopyOnWriteArrayList<>();
+    private final List<Mailbox> ofSiblings = new CopyOnWriteArrayList<>();
 
     /** The rate is in events per second; 0 for no limit. */
     SharedChannel(int maxRate) {
@@ -26,25 +26,21 @@ final class SharedChannel {
         return rate;
     }
 
-    void addPermanent(Mailbox worker) {
-        permanent.add(worker);
+    void enter(Mailbox worker, boolean ofSibling) {
+        (ofSibling ? ofSiblings : ofFirstStore).add(worker);
     }
 
-    void enter(Mailbox worker) {
-        onDemand.add(worker);
-    }
-
-    void leave(Mailbox worker) {
-        onDemand.remove(worker);
+    void leave(Mailbox worker, boolean ofSibling) {
+        (ofSibling ? ofSiblings : ofFirstStore).remove(worker);
     }
 
     /** Whether more than one store may be using the channel. */
     boolean isContended() {
-        return !onDemand.isEmpty();
+        return !ofSiblings.isEmpty();
     }
 
     void capacityGrew() {
-        permanent.forEach(Mailbox::ring);
-        onDemand.forEach(Mailbox::ring);
+        ofFirstStore.forEach(Mailbox::ring);
+        ofSiblings.forEach(Mailbox::ring);
     }
 }

@@ -15,6 +15,19 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Worker implements Runnable {
 
+    /**
+     * How a worker gets its threads, and which relay it serves.
+     *
+     * @param demand makes the worker on-demand, and runs when it is rung while it has no thread
+     */
+    record Role(@Nullable Runnable demand, boolean ofSibling) {
+
+        /** Without a demand of its own, the worker gets its thread from the next heartbeat. */
+        Role onDemand() {
+            return demand == null ? new Role(() -> {}, ofSibling) : this;
+        }
+    }
+
     private static final long LOCK_RETRY_MIN_NANOS = 40_000_000;
     private static final long LOCK_RETRY_MAX_NANOS = 1_000_000_000;
 
@@ -33,6 +46,7 @@ final class Worker implements Runnable {
     private final ClaimCycle cycle;
     private final Mailbox mailbox;
     private final Executor parts;
+    private final Role role;
     private final boolean onDemand;
     private volatile boolean dormant;
     private long busyAt;
@@ -40,9 +54,10 @@ final class Worker implements Runnable {
     private long pause;
     private long backOffUntil;
 
-    /** With {@code demand}, the worker is on-demand, and runs that when it is rung while it has no thread. */
-    Worker(Channel channel, RelayContext shared, RelayRuntime runtime, @Nullable Runnable demand) {
+    Worker(Channel channel, RelayContext shared, RelayRuntime runtime, Role role) {
+        Runnable demand = role.demand();
         this.channel = channel;
+        this.role = role;
         this.mailbox = demand == null ? new Mailbox() : new Mailbox(demand);
         this.onDemand = demand != null;
         this.dormant = onDemand;
@@ -53,9 +68,6 @@ final class Worker implements Runnable {
         this.parts = runtime.threads().parts();
         this.backOffUntil = now();
         channel.queue().add(mailbox);
-        if (!onDemand) {
-            channel.shared().addPermanent(mailbox);
-        }
     }
 
     String channel() {
@@ -71,14 +83,21 @@ final class Worker implements Runnable {
         return !dormant || mailbox.hasRung();
     }
 
+    /** Call it after {@link #run}, since a ring may have reached only the thread that was ending. */
+    void demandThreadIfRung() {
+        Runnable demand = role.demand();
+        if (demand != null && mailbox.hasRung()) {
+            demand.run();
+        }
+    }
+
     @Override
     public void run() {
         dormant = false;
         busyAt = now();
         mailbox.ownedBy(Thread.currentThread());
-        if (onDemand) {
-            channel.shared().enter(mailbox);
-        }
+        channel.shared().enter(mailbox, role.ofSibling());
+        ledger.memory().enter();
         try {
             working = true;
             while (working) {
@@ -90,7 +109,9 @@ final class Worker implements Runnable {
             quit();
             dormant = onDemand;
         } finally {
-            channel.shared().leave(mailbox);
+            channel.queue().leave(mailbox);
+            ledger.memory().leave();
+            channel.shared().leave(mailbox, role.ofSibling());
             mailbox.ownedBy(null);
             relay.store().rest();
         }

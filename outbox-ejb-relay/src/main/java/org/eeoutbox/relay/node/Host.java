@@ -44,6 +44,9 @@ public interface Host extends WorkerThreads {
         return false;
     }
 
+    /** The node begins to stop. Its relays may still need threads, to deliver the parked events of a release. */
+    default void stopping() {}
+
     /** The default store, given the application's bean. */
     default OutboxStore store(Supplier<OutboxStore> bean) {
         return bean.get();

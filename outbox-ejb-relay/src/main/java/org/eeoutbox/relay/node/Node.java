@@ -319,6 +319,7 @@ public final class Node {
     private void stop(Duration grace, Runnable relaysStopped) {
         long deadline = System.nanoTime() + grace.toNanos();
         stopBegun.countDown();
+        host.stopping();
         Runnable stopRelays = () -> {
             stores.stop(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
             relaysStopped.run();

@@ -18,6 +18,7 @@ import org.eeoutbox.relay.engine.Backpressure;
 import org.eeoutbox.relay.engine.Destinations;
 import org.eeoutbox.relay.engine.PoolProbe;
 import org.eeoutbox.relay.engine.Relay;
+import org.eeoutbox.relay.engine.RelayFamily;
 import org.eeoutbox.relay.engine.RelayListener;
 import org.eeoutbox.relay.engine.RelayRuntime;
 import org.eeoutbox.relay.health.ChannelStates;
@@ -95,14 +96,15 @@ public final class StoreRelay {
                 new Backpressure(throttle, new BacklogPacer(parts.share(), clock), probe::isExhausted)));
     }
 
-    /** The default store's relay, which keeps its workers' threads. The executor reads its backlog, so that no poll is delayed. */
-    static StoreRelay first(StoreRelays parts, Executor readings) {
+    /** The default store's relay, which has threads only on demand. The executor reads its backlog, so that no poll is delayed. */
+    static StoreRelay first(StoreRelays parts, Executor readings, Runnable demand) {
         Endpoints store = parts.first();
+        RelayFamily family = new RelayFamily(parts.channels(), store.destinations(), parts.config());
         return new StoreRelay(
                 store,
                 parts,
                 readings,
-                runtime -> new Relay(store.outbox(), store.destinations(), parts.channels(), parts.config(), runtime));
+                runtime -> new Relay(store.outbox(), store.destinations(), family, runtime, demand));
     }
 
     /** A listed store's relay, which has threads only on demand. Does not reach the database. */

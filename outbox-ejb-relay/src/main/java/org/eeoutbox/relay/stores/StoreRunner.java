@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
  * Runs all stores of a deployment: it creates their relays, passes commits to them, adds up their figures, and stops them within one
  * grace period. Started once and stopped once. Thread-safe.
  *
- * <p>The default store keeps its workers, and the container's timer {@linkplain #tick ticks} it, which is what liveness watches. A
- * listed store has no thread while it is idle. For those, one permanent thread, the supervisor, starts every other: workers, polls,
- * retention, analyses, removals and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
+ * <p>The container's timer {@linkplain #tick ticks} the default store, which is what liveness watches. An idle channel or store has no
+ * thread. One permanent thread, the supervisor, starts the workers of all stores, and the listed stores' polls,
+ * retention, analyses and removals, and the reading of the list. It calls neither a database nor the application, so nothing can hold it up. A
  * committing thread does not start a worker itself, because the new thread would inherit its context, including its tenant.
  *
- * <p>A worker of a listed store ends its thread after two seconds without work. Four polls and two retention runs are active at
+ * <p>A worker ends its thread after two seconds without work. Four polls and two retention runs are active at
  * a time, but a slow one no longer counts. A failing store is retried outside that limit, every one to ten seconds. A poll that
  * has hung for 30 seconds is abandoned and repeated, with at most two polls per store. Gauges and retention follow a poll, while
  * its connection is still open. Retention runs at most once a minute, and every five minutes in an idle store.
@@ -90,9 +90,10 @@ public final class StoreRunner {
      * @throws org.eeoutbox.OutboxConfigurationException if the default store's tables do not fit; nothing is started then
      */
     public void start(Optional<StoreRelays> relays) {
-        first = relays.map(parts -> StoreRelay.first(parts, work -> BackgroundTask.startRetrying(runtime, work)));
+        first = relays.map(
+                parts -> StoreRelay.first(parts, work -> BackgroundTask.startRetrying(runtime, work), bell::release));
         first.ifPresent(relay -> relay.engine().start());
-        if (listsStores) {
+        if (listsStores || first.isPresent()) {
             supervisor = BackgroundTask.startRetrying(runtime, this::run);
         }
     }
@@ -109,7 +110,11 @@ public final class StoreRunner {
     private void run() {
         while (!stopping) {
             try {
-                supervise(runtime.now());
+                long now = runtime.now();
+                first.ifPresent(relay -> relay.engine().startWorkers());
+                if (listsStores) {
+                    supervise(now);
+                }
             } catch (RuntimeException | Error e) {
                 // Such as a container that has no thread to give. The next tick tries again.
                 RelayLog.HEARTBEAT_FAILED.limited(errors, "", e);

@@ -79,6 +79,18 @@ class DroppedThreadsTest {
         tickUntil(this::allThreadsHaveEnded);
     }
 
+    /** An idle worker has no thread, and the last node with a consumer delivers its parked events while it stops. */
+    @Test
+    void aWorkerRunsDuringTheStopAlthoughTheServerDropsItsThreads() throws InterruptedException {
+        host.stopping();
+
+        Thread worker = host.newThread(runs::incrementAndGet);
+        worker.start();
+        worker.join();
+
+        assertThat(runs).hasValue(1);
+    }
+
     /** The relay replaces its workers' threads itself, and a worker must never have two. */
     @Test
     void anOrdinaryThreadIsNotReplaced() throws InterruptedException {

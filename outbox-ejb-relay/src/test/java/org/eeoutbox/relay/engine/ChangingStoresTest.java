@@ -132,8 +132,6 @@ class ChangingStoresTest extends StoresFixture {
 
         eventually().until(() -> !stopping.isAlive());
         assertThat(events.count("stopped unanswered 1")).isEqualTo(5);
-        assertThat(storeThreads())
-                .as("the supervisor and the default store's worker have ended too")
-                .isEqualTo(-2);
+        assertThat(storeThreads()).as("the supervisor has ended too").isEqualTo(-1);
     }
 }

@@ -57,6 +57,19 @@ abstract class RelayFixture {
                 CONFIG.policies());
     }
 
+    static RelayConfig withWorkers(int workers) {
+        return new RelayConfig(
+                CONFIG.batchSize(),
+                CONFIG.batchBytes(),
+                CONFIG.maxHold(),
+                CONFIG.sendTimeout(),
+                CONFIG.minDelay(),
+                CONFIG.maxDelay(),
+                workers,
+                CONFIG.retry(),
+                CONFIG.policies());
+    }
+
     Relay relay(BrokerDestination publisher, RelayConfig config, RelayListener... more) {
         return relay(publisher, config, Set.of(CHANNEL), more);
     }
@@ -98,7 +111,7 @@ abstract class RelayFixture {
         return cause instanceof BrokerException broker ? broker.trouble() : FailureClassifier.Trouble.UNKNOWN;
     }
 
-    private synchronized Thread thread(Runnable work) {
+    synchronized Thread thread(Runnable work) {
         Thread thread = new Thread(work, "relay-" + threads.size());
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((died, cause) -> {});

@@ -64,10 +64,11 @@ abstract class StoresFixture {
     final Tables first = new Tables("default");
     volatile Supplier<List<Store>> listing = () -> List.copyOf(listed);
     RelayConfig config = RelayFixture.CONFIG;
+    Set<String> channels = Set.of(CHANNEL);
+    boolean listsStores = true;
     Duration heartbeat = Duration.ofSeconds(1);
     Duration grace = Duration.ZERO;
     StoreRunner stores;
-    private boolean relaying;
     volatile Thread supervisor;
 
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -223,7 +224,7 @@ abstract class StoresFixture {
     void start() {
         start(
                 Optional.of(new StoreRelays(
-                        Set.of(CHANNEL),
+                        channels,
                         config,
                         new RelayRuntime(
                                 this::thread, now::get, () -> 0.5, (event, cause) -> Trouble.CHANNEL, List.of()),
@@ -252,8 +253,9 @@ abstract class StoresFixture {
                 Optional.empty(),
                 grace);
         stores = new StoreRunner(
-                Optional.of(() -> listing.get()), store -> retention.accept(store.housekeeping()), runtime);
-        relaying = relays.isPresent();
+                listsStores ? Optional.of(() -> listing.get()) : Optional.empty(),
+                store -> retention.accept(store.housekeeping()),
+                runtime);
         stores.start(relays);
     }
 
@@ -273,10 +275,10 @@ abstract class StoresFixture {
         eventually().until(() -> probeThreads.stream().noneMatch(Thread::isAlive));
     }
 
-    /** Without the supervisor and the default store's workers. */
+    /** Without the supervisor. */
     long storeThreads() {
         threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
-        return threads.size() - 1L - (relaying ? config.workers() : 0);
+        return threads.size() - 1L;
     }
 
     /** Moves the clock, and ends every wait, so that the threads see the new time. */
