@@ -81,6 +81,20 @@ abstract class LongQueueContract {
     }
 
     @Test
+    void longHeadersMakeAQueueLongAndCountTowardsItsClaims() throws SQLException {
+        UUID head = queue("a", 150).id();
+        tables.execute("UPDATE outbox_waiting SET headers = '{\"trace\":\"" + "h".repeat(60_000) + "\"}'");
+
+        operations.republish(head, WHY);
+        step(1_000);
+
+        assertThat(count("outbox_event")).isZero();
+        assertThat(step(1_000)).as("events in half of the claim's 4 MB").isEqualTo(34);
+        drain();
+        assertPublished("a", 150);
+    }
+
+    @Test
     void aFailureWithinTheQueueBlocksItAgainOrIsSkipped() throws SQLException {
         queue("a", 1_030);
         operations.release(A, WHY);
