@@ -38,7 +38,7 @@ public final class StructuredEvent {
     StructuredEvent(Object body) {
         this.body = body;
         try {
-            envelope = parse(JsonText.of(
+            envelope = JsonProviders.read(JsonText.of(
                             body instanceof byte[] bytes
                                     ? bytes
                                     : body.toString().getBytes(UTF_8)))
@@ -122,7 +122,7 @@ public final class StructuredEvent {
             // String and Vert.x's JsonObject both have a constructor that takes a String.
             return declared.cast(
                     JsonValue.class.isAssignableFrom(type)
-                            ? parse(text)
+                            ? JsonProviders.read(text)
                             : type.getConstructor(String.class).newInstance(text));
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw failure(
@@ -140,11 +140,7 @@ public final class StructuredEvent {
         return JsonValue.NULL.equals(data) ? null : text.getBytes(UTF_8);
     }
 
-    private static JsonValue parse(String text) {
-        try (JsonReader reader = JsonProviders.reader(new StringReader(text))) {
-            return reader.readValue();
-        }
-    }
+    
 
     private static OutboxMessageException failure(String what, Exception cause) {
         return new OutboxMessageException(

@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.inbox.transport;
 
+import org.eeoutbox.internal.payload.HeapLimit;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonValue;
@@ -107,6 +109,9 @@ public final class TransportMetadata implements BrokerRecord {
         Object body = event.payload();
         if (body == null || !StructuredEvent.isContentType(contentType(metadata))) {
             return event;
+        }
+        if (body instanceof byte[] bytes) {
+            HeapLimit.PARSE.check(bytes); // withId would take it for a payload that is no envelope.
         }
         Optional<String> id = metadata.attribute("id");
         return (id.isPresent() ? StructuredEvent.withId(body, id.get()) : Optional.of(new StructuredEvent(body)))
