@@ -67,6 +67,10 @@ final class Templates {
             return String.format(Locale.ROOT, "%,d%s", count.value(), count.capped() ? "+" : "");
         } else if (value instanceof Duration age) {
             return age(age);
+        } else if (value instanceof Dashboard) {
+            // Mustache formats each section's value to see whether it is empty, and this one's text would list every
+            // channel.
+            return "dashboard";
         }
         return value instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : value.toString();
     }
