@@ -1,6 +1,6 @@
 package org.eeoutbox.console;
 
-import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.internal.consumer.ParkingChannel;
@@ -36,9 +36,9 @@ record HeaderFields(String headers, String metadata) {
     }
 
     static Map<String, String> parse(String field, String json) {
-        JsonObject object = ConsoleJson.object("'" + field + "'", json.isBlank() ? "{}" : json);
+        Map<String, JsonValue> members = ConsoleJson.members("'" + field + "'", json.isBlank() ? "{}" : json);
         Map<String, String> parsed = new TreeMap<>();
-        object.forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
+        members.forEach((name, value) -> parsed.put(name, ConsoleJson.unquoted(value)));
         return parsed;
     }
 }

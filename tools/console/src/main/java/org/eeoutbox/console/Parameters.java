@@ -29,6 +29,7 @@ import org.eeoutbox.operations.OutboxInspection;
 record Parameters(Map<String, String> values) {
 
     private static final int DEFAULT_LIMIT = 50;
+    private static final Pattern BETWEEN_IDS = Pattern.compile("[\\s,\"\\[\\]]+");
     private static final Pattern ID = Pattern.compile(
             "(?i)(?:urn:uuid:)?\\{?(\\p{XDigit}{8})-?(\\p{XDigit}{4})-?(\\p{XDigit}{4})-?(\\p{XDigit}{4})-?(\\p{XDigit}{12})}?");
 
@@ -69,10 +70,12 @@ record Parameters(Map<String, String> values) {
 
     /** The IDs of a form's checkboxes, or of a JSON array. */
     List<UUID> ids() {
-        List<UUID> ids = Stream.of(optional(Selection.FIELD).orElse("").split("[\\s,\"\\[\\]]", -1))
+        List<UUID> ids = BETWEEN_IDS
+                .splitAsStream(optional(Selection.FIELD).orElse(""))
                 .filter(text -> !text.isEmpty())
                 .map(text -> uuid(text).orElseThrow(() -> invalid(Selection.FIELD, "a list of events' UUIDs")))
                 .distinct()
+                .limit(OutboxInspection.MAX_PAGE + 1)
                 .toList();
         if (ids.isEmpty() || ids.size() > OutboxInspection.MAX_PAGE) {
             throw HttpError.badRequest("Select from 1 to " + OutboxInspection.MAX_PAGE + " events.");

@@ -33,7 +33,7 @@ final class RequestReader {
 
     static Map<String, String> json(HttpServletRequest request) throws IOException {
         Map<String, String> values = query(request);
-        ConsoleJson.object("The request body", body(request)).forEach((name, value) -> {
+        ConsoleJson.members("The request body", body(request)).forEach((name, value) -> {
             if (value.getValueType() == JsonValue.ValueType.NULL) {
                 throw HttpError.badRequest("'%.50s' is null. Give it a value, or omit it.".formatted(name));
             }

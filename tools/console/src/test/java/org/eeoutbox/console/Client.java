@@ -2,8 +2,11 @@ package org.eeoutbox.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,7 +65,13 @@ final class Client {
 
         /** The last line, which is the result. */
         JsonObject json() {
-            return ConsoleJson.object("The response", body().lines().reduce("", (earlier, later) -> later));
+            return parse(body().lines().reduce("", (earlier, later) -> later));
+        }
+    }
+
+    static JsonObject parse(String json) {
+        try (JsonReader reader = Json.createReader(new StringReader(json))) {
+            return reader.readObject();
         }
     }
 

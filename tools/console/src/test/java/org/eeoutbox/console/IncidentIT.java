@@ -320,8 +320,8 @@ class IncidentIT {
 
     private List<String> statesInOutboxctl() throws IOException {
         List<String> states = new ArrayList<>();
-        JsonObject aggregate = ConsoleJson.object("The output", operate("inspect", order, "--output", "json"))
-                .getJsonObject("aggregate");
+        JsonObject aggregate =
+                Client.parse(operate("inspect", order, "--output", "json")).getJsonObject("aggregate");
         for (JsonObject event : aggregate.getJsonArray("events").getValuesAs(JsonObject.class)) {
             for (JsonObject consumer : event.getJsonArray("consumers").getValuesAs(JsonObject.class)) {
                 String name = event.getInt("sequence") + " "

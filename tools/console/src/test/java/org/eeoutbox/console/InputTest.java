@@ -103,6 +103,20 @@ class InputTest extends EmbeddedConsole {
                 .contains("1000 digits");
     }
 
+    @Test
+    void aRepairTakesItsPayloadAndHeadersAsNestedJson() {
+        String payload = "{\"a\":[1.50,-2,true,false,null,{},[]],\"é\\n\":{\"b\":\"\\\"✓\"}}";
+
+        Reply reply = OPERATOR.api("repair", """
+                {"payload": %s, "headers": {"n": 1, "list": [1, "x"]}, "id": "%s", "reason": "r"}
+                """.formatted(payload, Tables.POISON));
+
+        assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+        assertThat(TABLES.poison().payload().orElseThrow()).asString(UTF_8).isEqualTo(payload);
+        assertThat(HeaderFields.parse("headers", TABLES.poison().headers().orElseThrow()))
+                .isEqualTo(Map.of("n", "1", "list", "[1,\"x\"]"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"reason":"r"}                             | Give a filter

@@ -167,10 +167,8 @@ class KafkaParkingIT {
                         + " FROM outbox_quarantine ORDER BY position",
                 "orders@billing key key-7 " + HexFormat.of().formatHex(json),
                 "orders@billing record without key " + HexFormat.of().formatHex(garbage));
-        JsonObject headers = ConsoleJson.object(
-                "The headers",
-                rows("SELECT headers FROM outbox_quarantine WHERE aggregateid = 'key-7'")
-                        .get(0));
+        JsonObject headers = Client.parse(rows("SELECT headers FROM outbox_quarantine WHERE aggregateid = 'key-7'")
+                .get(0));
         assertThat(Map.of(
                         "tenant", "7",
                         "outbox.key", "key-7",

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OpenApiTest extends EmbeddedConsole {
 
     private static final JsonObject DOCUMENT =
-            ConsoleJson.object("openapi.json", VIEWER.get("api/openapi.json").body());
+            Client.parse(VIEWER.get("api/openapi.json").body());
 
     private static JsonObject at(String pointer) {
         return DOCUMENT.getValue(pointer).asJsonObject();

@@ -159,7 +159,7 @@ abstract class ReceivingContract {
     }
 
     private String status(String check) {
-        return ConsoleJson.object("Health", anonymous.get(check).body()).getString("status");
+        return Client.parse(anonymous.get(check).body()).getString("status");
     }
 
     private void awaitNotReceiving(String channel, String cause, boolean unready) {
@@ -208,8 +208,7 @@ abstract class ReceivingContract {
     }
 
     String health(String channel) {
-        JsonObject health =
-                ConsoleJson.object("Health", anonymous.get("/health").body());
+        JsonObject health = Client.parse(anonymous.get("/health").body());
         return find(health, "checks", "name", "outbox-channels")
                 .getJsonObject("data")
                 .getString("incoming " + channel);

@@ -65,9 +65,7 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
 
-        assertThat(ConsoleJson.object("lags", points)
-                        .getJsonArray(Tables.MARKUP)
-                        .getValuesAs(JsonObject.class))
+        assertThat(Client.parse(points).getJsonArray(Tables.MARKUP).getValuesAs(JsonObject.class))
                 .map(point -> point.containsKey("lag") ? point.getInt("lag") + " s" : "gap")
                 .containsExactly("7 s", "gap");
     }
@@ -79,9 +77,7 @@ class SickConsumerPagesTest extends EmbeddedConsole {
 
         String points = VIEWER.get("").html().expectFirst("#live").attr("data-lags");
 
-        assertThat(ConsoleJson.object("lags", points)
-                        .getJsonArray(Tables.MARKUP)
-                        .getJsonObject(0))
+        assertThat(Client.parse(points).getJsonArray(Tables.MARKUP).getJsonObject(0))
                 .isEmpty();
     }
 
