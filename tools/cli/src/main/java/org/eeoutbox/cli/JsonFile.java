@@ -2,10 +2,13 @@ package org.eeoutbox.cli;
 
 import jakarta.json.Json;
 import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.eclipse.parsson.api.JsonConfig;
 import org.eeoutbox.OutboxPayloadException;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +18,10 @@ final class JsonFile {
 
     private static final int MAX_DEPTH = 500;
     private static final String OR_RAW = ", or add --raw to use the bytes as they are";
+
+    /** Parsson would stop after 15 million characters. The size of the file has been checked already. */
+    private static final JsonParserFactory PARSERS =
+            Json.createParserFactory(Map.of(JsonConfig.MAX_PARSING_LIMIT, Integer.MAX_VALUE));
 
     private JsonFile() {}
 
@@ -40,7 +47,7 @@ final class JsonFile {
     }
 
     private static void validate(String text) {
-        try (JsonParser parser = Json.createParser(new StringReader(text))) {
+        try (JsonParser parser = PARSERS.createParser(new StringReader(text))) {
             int depth = 0;
             do {
                 depth += switch (parser.next()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.Optional;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.operations.EventContent;
@@ -69,6 +70,19 @@ class RepairPayloadTest {
         byte[] latin = "[\"é\"]".getBytes(ISO_8859_1);
         assertThatThrownBy(() -> forType("application/json").from(latin)).hasMessageContaining("Save it as UTF-8");
         assertThat(forType("application/json;charset=ISO-8859-1").from(latin)).isEqualTo(latin);
+    }
+
+    /** Parsson stops after 15 million characters unless it is configured. */
+    @Test
+    void sixteenMegabytesAreValidatedToTheirEnd() {
+        String open = "[" + "{\"a\":1},".repeat(2_000_000);
+        byte[] valid = (open + "1]").getBytes(UTF_8);
+
+        assertThat(Arrays.mismatch(forType("application/json").from(valid), valid))
+                .isEqualTo(-1);
+        assertThatThrownBy(() -> forType("application/json").from((open + "]").getBytes(UTF_8)))
+                .isInstanceOf(OutboxPayloadException.class)
+                .hasMessageContaining("not valid JSON");
     }
 
     @Test
