@@ -81,7 +81,13 @@ abstract class DatabaseCommand extends BaseCommand {
             tell("outboxctl: nothing changed. " + consequence() + ": preview it with --dry-run, then add --yes.");
             return Outboxctl.NOT_DONE;
         }
-        DataSource source = database.dataSource(environment(), false);
+        try (ReusingDataSource source =
+                new ReusingDataSource(database.dataSource(environment(), false), System::nanoTime)) {
+            return runOn(source);
+        }
+    }
+
+    private int runOn(DataSource source) {
         outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names()));
         OutboxOperations operations =
                 OtherSchemas.namedOnFailure(source, names(), () -> outbox.as(actor(), namesTenant()));
