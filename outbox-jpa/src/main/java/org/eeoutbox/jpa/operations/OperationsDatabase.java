@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.RepeatedFailures;
+import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
@@ -77,6 +78,13 @@ public final class OperationsDatabase {
      */
     public List<String> channels() {
         return read("list the channels", Session::channels);
+    }
+
+    /** The nodes that report to this database, as the overview lists them. */
+    public List<NodeSummary> nodes() {
+        return read(
+                "read the nodes' reports",
+                session -> session.consumers().reports().summaries());
     }
 
     /** Whether a sample of the stored events shows that the application has tenants. */

@@ -8,10 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.NodeSummary;
-import org.eeoutbox.operations.OutboxInspection;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,9 +26,8 @@ final class NodesCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        OutboxInspection inspection =
-                StatusCommand.inspection(database.dataSource(environment(), false), checkedNames());
-        List<NodeSummary> nodes = DiagnosedOverview.read(inspection, Map.of()).nodes();
+        List<NodeSummary> nodes = StatusCommand.open(database.dataSource(environment(), false), checkedNames())
+                .nodes();
         if (isJson()) {
             JsonArrayBuilder all = Json.createArrayBuilder();
             nodes.forEach(node -> all.add(json(node)));

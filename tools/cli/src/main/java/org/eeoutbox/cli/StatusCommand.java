@@ -110,8 +110,14 @@ final class StatusCommand extends BaseCommand {
     }
 
     static OutboxInspection inspection(DataSource source, TableNames names) {
-        OperationsDatabase outbox = new OperationsDatabase(source, new Schema(source, Schema.Mode.VALIDATE, names));
-        return OtherSchemas.namedOnFailure(source, names, () -> outbox.inspectAs("outboxctl"));
+        return open(source, names).inspectAs("outboxctl");
+    }
+
+    /** Checks the tables. If they are missing, the error names the schemas that have them. */
+    static OperationsDatabase open(DataSource source, TableNames names) {
+        Schema schema = new Schema(source, Schema.Mode.VALIDATE, names);
+        OtherSchemas.namedOnFailure(source, names, schema::dialect);
+        return new OperationsDatabase(source, schema);
     }
 
     /** A consumer's parked events stand under the channel that they came from, and count for it too, as in the console. */
