@@ -151,6 +151,27 @@ abstract class TenantErasureContract extends TenantContract {
     }
 
     @Test
+    @Tag("guard")
+    void aggregatesThatShareAStatementStayBlockedIfTheirErasureIsInterrupted() throws SQLException {
+        tables.pending(Event.of("acme/1", 1));
+        tables.pending(Event.of("acme/2", 1));
+        Event other = tables.pending(Event.of("globex/1", 1));
+        // The aggregates were counted as small, but one step no longer erases them.
+        Executable growth = () -> tables.blocked("acme/1", ROWS_PER_TRANSACTION + 10);
+        Executable failure = () -> {
+            throw new SQLException("Connection lost", "08006");
+        };
+        OutboxOperations interrupted = erasing("SELECT aggregateid, event_id FROM", growth, failure);
+
+        assertThatThrownBy(() -> interrupted.eraseTenant("acme", WHY)).hasMessageContaining("incomplete");
+
+        assertThat(tables.rows("SELECT aggregateid FROM outbox_blocked")).containsExactlyInAnyOrder("acme/1", "acme/2");
+        assertThat(deliver("orders")).map(OutboxEvent::id).containsExactly(other.id());
+        assertThat(eraser.eraseTenant("acme", WHY).done()).isTrue();
+        assertThat(rows()).noneMatch(row -> row.contains("acme/"));
+    }
+
+    @Test
     void aTenantThatStillFiresIsNotReportedAsErased() throws SQLException {
         fill("acme");
         OutboxOperations racing = erasing("e.last_sequence FROM", () -> tables.pending(Event.of("acme/😀1", 2)));

@@ -8,12 +8,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.HistoryLookUp;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.store.state.AggregateGroup;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.jspecify.annotations.Nullable;
@@ -100,15 +101,24 @@ final class AggregateRows {
                         key());
     }
 
-    /** The shards with unpublished events or a block. One statement, because events move between the tables. */
+    /** The shards with unpublished events or a block. */
     List<Integer> shards(Sql sql) throws SQLException {
-        String query = SHARDED.stream()
-                .map(table -> "SELECT DISTINCT shard FROM " + table + KEY)
-                .collect(Collectors.joining(" UNION "));
-        return sql.list(
-                row -> row.getInt("shard"),
-                query,
-                SHARDED.stream().flatMap(table -> Stream.of(key())).toArray());
+        return sql.list(row -> row.getInt("shard"), inShards("shard", AggregateGroup.of(aggregate)));
+    }
+
+    /** The ids of those aggregates of a group that have unpublished events or a block. */
+    static List<String> unfinished(Sql sql, AggregateGroup group) throws SQLException {
+        return sql.strings(inShards("aggregateid", group));
+    }
+
+    /** One statement, because events move between the tables. */
+    private static Fragment inShards(String column, AggregateGroup group) {
+        return Fragment.join(
+                " UNION ",
+                SHARDED.stream()
+                        .map(table -> Fragment.of("SELECT DISTINCT " + column + " FROM " + table)
+                                .where(group.condition()))
+                        .toList());
     }
 
     long lastSequence(Sql sql) throws SQLException {
@@ -116,12 +126,12 @@ final class AggregateRows {
                 .orElse(0L);
     }
 
-    /** Waits for a transaction that is firing for the aggregate, and keeps the counter if that advances it. */
+    /**
+     * Waits for a transaction that is firing for the aggregate, and keeps the counter if that advances it. After reading
+     * {@code last}, the caller must check that the aggregate is not {@linkplain #unfinished unfinished}, since a new counter
+     * would number events below those that are left.
+     */
     int eraseCounter(Sql sql, long last) throws SQLException {
-        // A new counter would number events below those that are left.
-        if (!shards(sql).isEmpty()) {
-            return 0;
-        }
         return sql.withTimeout(COUNTER_TIMEOUT_SECONDS)
                 .update("DELETE FROM " + COUNTER + KEY + " AND last_sequence = ?", key(last));
     }

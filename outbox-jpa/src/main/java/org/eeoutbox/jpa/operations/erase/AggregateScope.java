@@ -12,6 +12,7 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Session;
+import org.eeoutbox.jpa.store.state.AggregateGroup;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
@@ -153,11 +154,16 @@ final class AggregateScope implements ErasureScope {
 
     private void erase(AggregateRows rows, boolean floorInUse) {
         long last = steps.run(session -> rows.lastSequence(session.sql()));
-        steps.eraseUnpublished(rows, includeUnpublished);
+        AggregateGroup alone = AggregateGroup.of(rows.aggregate());
+        for (int shard : steps.run(session -> rows.shards(session.sql()))) {
+            steps.eraseUnpublished(alone, shard, includeUnpublished);
+        }
         if (floorInUse) {
             steps.raiseFloor(last);
         }
-        steps.add(AggregateRows.COUNTER, steps.run(session -> rows.eraseCounter(session.sql(), last)));
+        if (steps.run(session -> AggregateRows.unfinished(session.sql(), alone)).isEmpty()) {
+            steps.add(AggregateRows.COUNTER, steps.run(session -> rows.eraseCounter(session.sql(), last)));
+        }
         Instant now = steps.run(session -> session.sql().now());
         for (String table : steps.history().tables()) {
             steps.repeat(table, session -> rows.eraseHistory(session, table, now));

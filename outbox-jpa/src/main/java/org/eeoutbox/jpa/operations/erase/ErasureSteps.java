@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.schema.SequenceFloor;
+import org.eeoutbox.jpa.store.state.AggregateGroup;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.spi.ShardId;
 
 /** The short transactions of one erasure, and the number of rows that they have erased. */
@@ -43,20 +43,17 @@ final class ErasureSteps {
         }
     }
 
-    /** Erases an aggregate's block and, if asked to, its unpublished events, under the lock of each shard that has some. */
-    void eraseUnpublished(AggregateRows rows, boolean includeEvents) {
-        AggregateKey key = rows.aggregate();
-        for (int shard : run(session -> rows.shards(session.sql()))) {
-            UnpublishedEvents.Step step;
-            do {
-                step = run(session -> {
-                    session.lockIfServed(new ShardId(key.channel(), shard));
-                    UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), key, shard);
-                    return includeEvents ? events.erase(AggregateRows.STEP) : events.eraseUnusedBlock();
-                });
-                step.rows().forEach(this::add);
-            } while (step.more());
-        }
+    /** Erases the aggregates' blocks and, if asked to, their unpublished events from one shard, under its lock. */
+    void eraseUnpublished(AggregateGroup group, int shard, boolean includeEvents) {
+        UnpublishedEvents.Step step;
+        do {
+            step = run(session -> {
+                session.lockIfServed(new ShardId(group.channel(), shard));
+                UnpublishedEvents events = new UnpublishedEvents(session.sql(), session.dialect(), group, shard);
+                return includeEvents ? events.erase(AggregateRows.STEP) : events.eraseUnusedBlocks();
+            });
+            step.rows().forEach(this::add);
+        } while (step.more());
     }
 
     /** Raising the floor for the first time changes the numbering of all new aggregates, which one erasure should not. */

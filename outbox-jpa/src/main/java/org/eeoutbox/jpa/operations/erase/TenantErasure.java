@@ -2,6 +2,8 @@ package org.eeoutbox.jpa.operations.erase;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.eeoutbox.jpa.operations.erase.AggregateRows.AUDIT;
 import static org.eeoutbox.jpa.operations.erase.AggregateRows.COUNTER;
 import static org.eeoutbox.jpa.operations.erase.AggregateRows.INBOX;
@@ -10,9 +12,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -24,13 +28,15 @@ import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.TenantRows;
+import org.eeoutbox.jpa.store.state.AggregateGroup;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.Intent;
 
 /**
  * A tenant in one store. Its aggregates are found table by table, and erased with the same statements and locks as a single
- * one. No index serves that search, so it only reads, and rows are then deleted by their keys in short transactions.
+ * one. No index serves that search, so it only reads, and rows are then deleted by their keys in short transactions. No index
+ * finds an aggregate's pending events either, so small aggregates share the statements that read those.
  */
 final class TenantErasure implements ErasureScope {
 
@@ -48,6 +54,8 @@ final class TenantErasure implements ErasureScope {
     private interface KeyWork<K> {
         int erase(Session session, K key) throws SQLException;
     }
+
+    private record Counter(AggregateRows rows, long last) {}
 
     private final ErasureSteps steps;
     private final String tenant;
@@ -127,27 +135,58 @@ final class TenantErasure implements ErasureScope {
 
     /** One statement finds them, because events move between the tables. */
     private void eraseUnpublished() {
+        record InShard(int shard, CountedAggregate aggregate) {}
+        String columns = KEY + ", e.shard";
+        String rows = AggregateRows.SHARDED.stream()
+                .map(table -> "SELECT " + columns + rowsIn(table))
+                .collect(joining(" UNION ALL "));
         pages(
-                AggregateRows.SHARDED.stream().map(table -> select(KEY, table)).collect(joining(" UNION ")),
+                "SELECT " + columns + ", COUNT(*) AS total FROM (" + rows + ") e GROUP BY " + columns,
                 AggregateRows.SHARDED.size(),
-                this::aggregate,
-                page -> page.forEach(rows -> steps.eraseUnpublished(rows, /* includeEvents= */ true)));
+                row -> new InShard(row.getInt("shard"), new CountedAggregate(key(row), row.getLong("total"))),
+                page -> page.stream()
+                        .collect(groupingBy(InShard::shard, TreeMap::new, mapping(InShard::aggregate, toList())))
+                        .forEach(this::eraseUnpublished));
+    }
+
+    private void eraseUnpublished(int shard, List<CountedAggregate> aggregates) {
+        for (AggregateGroup group : CountedAggregate.group(aggregates)) {
+            steps.eraseUnpublished(group, shard, /* includeEvents= */ true);
+        }
     }
 
     private void eraseCounters(boolean floorInUse) {
-        record Counter(AggregateRows rows, long last) {}
         pages(
-                select(KEY + ", e.last_sequence", COUNTER),
+                "SELECT " + KEY + ", e.last_sequence" + rowsIn(COUNTER),
                 1,
                 row -> new Counter(aggregate(row), row.getLong("last_sequence")),
                 page -> {
                     if (floorInUse) {
                         page.stream().mapToLong(Counter::last).max().ifPresent(steps::raiseFloor);
                     }
-                    each(COUNTER, page, (session, each) -> each.rows().eraseCounter(session.sql(), each.last()));
+                    each(
+                            COUNTER,
+                            finished(page),
+                            (session, each) -> each.rows().eraseCounter(session.sql(), each.last()));
                 });
     }
 
+    /** Leaves out the counters of aggregates that have unpublished events or a block. */
+    private List<Counter> finished(List<Counter> counters) {
+        Set<AggregateKey> unfinished = new HashSet<>();
+        for (AggregateGroup group : CountedAggregate.group(counters.stream()
+                .map(counter -> new CountedAggregate(counter.rows().aggregate(), 1))
+                .toList())) {
+            for (String id : steps.run(session -> AggregateRows.unfinished(session.sql(), group))) {
+                unfinished.add(new AggregateKey(group.channel(), group.type(), id));
+            }
+        }
+        return counters.stream()
+                .filter(counter -> !unfinished.contains(counter.rows().aggregate()))
+                .toList();
+    }
+
+    /** Takes one aggregate at a time, since PostgreSQL would not use its B-trees for a list of ids. */
     private void eraseHistory(String table) {
         Instant now = steps.run(session -> session.sql().now());
         KeyWork<AggregateRows> work = (session, rows) -> rows.eraseHistory(session, table, now);
@@ -165,7 +204,7 @@ final class TenantErasure implements ErasureScope {
 
     private void eraseInboxSequences() {
         pages(
-                select(SequenceKey.COLUMNS, INBOX),
+                "SELECT " + SequenceKey.COLUMNS + rowsIn(INBOX),
                 1,
                 row -> new SequenceKey(
                         row.getString("consumer"),
@@ -243,10 +282,12 @@ final class TenantErasure implements ErasureScope {
     }
 
     private AggregateRows aggregate(ResultSet row) throws SQLException {
-        String id = row.getString("aggregateid");
-        return new AggregateRows(
-                new AggregateKey(row.getString("channel"), row.getString("aggregatetype"), id),
-                QualifiedId.parse(id).plain());
+        AggregateKey key = key(row);
+        return new AggregateRows(key, QualifiedId.parse(key.id()).plain());
+    }
+
+    private static AggregateKey key(ResultSet row) throws SQLException {
+        return new AggregateKey(row.getString("channel"), row.getString("aggregatetype"), row.getString("aggregateid"));
     }
 
     /** The tenant's own copies under other ids, or else other tenants' copies under its ids. */
