@@ -1,6 +1,8 @@
 package org.eeoutbox.jpa.operations.tables;
 
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +22,9 @@ import org.eeoutbox.operations.Page;
 
 /** The events that match an operator's criteria, in the order in which they are listed, from a cursor on. */
 public record EventQuery(EventCriteria criteria, Fragment condition) {
+
+    private static final Duration SHORTEST_PERIOD = Duration.ofMillis(50);
+    private static final Duration LONGEST_PERIOD = Duration.ofDays(1);
 
     public static EventQuery of(EventCriteria criteria) {
         return of(criteria, "e." + StateTable.of(criteria.state()).since());
@@ -91,10 +96,32 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         List<LocatedEvent> page = read(operator, size);
         while (!page.isEmpty()) {
             action.accept(page);
-            page = page.size() < size
-                    ? List.of()
-                    : after(cursor(page.get(size - 1))).read(operator, size);
+            page = page.size() < size ? List.of() : readAfter(operator, page);
         }
+    }
+
+    /**
+     * Reads the page that follows a full one. PostgreSQL's index on the history's time is not sorted, so a page costs as much as
+     * the period that the query selects. That period therefore starts short, and grows until it has a full page.
+     */
+    private List<LocatedEvent> readAfter(Operator operator, List<LocatedEvent> previous) {
+        int size = previous.size();
+        LocatedEvent last = previous.get(size - 1);
+        EventQuery rest = after(cursor(last));
+        if (isHistory()) {
+            Instant from = last.info().since();
+            Duration period = Duration.between(previous.get(0).info().since(), from)
+                    .multipliedBy(2)
+                    .plus(SHORTEST_PERIOD);
+            for (; period.compareTo(LONGEST_PERIOD) < 0; period = period.multipliedBy(4)) {
+                List<LocatedEvent> page =
+                        rest.and("e.published_at < ?", from.plus(period)).read(operator, size);
+                if (page.size() == size) {
+                    return page;
+                }
+            }
+        }
+        return rest.read(operator, size);
     }
 
     /** The channels that have such events, sorted. */
