@@ -3,10 +3,15 @@ package org.eeoutbox.jpa.store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.Syntax;
 import org.eeoutbox.jpa.schema.EventColumns;
@@ -29,12 +34,31 @@ public final class History {
 
     /** Finds one row. Empty if it is gone, or if this release cannot read it. */
     public static Optional<OutboxEvent> find(Sql sql, UUID id, Instant publishedAt) throws SQLException {
-        Sql.Mapper<EventTable.Row> mapper =
-                row -> new RowReader(sql.syntax(), new ShardId(row.getString("channel"), row.getInt("shard"))).map(row);
-        String query = "SELECT " + COLUMNS + " FROM outbox_published WHERE id = ? AND published_at = ?";
-        return sql.first(mapper, query, id, publishedAt)
-                .filter(row -> row.fault().isEmpty())
-                .map(EventTable.Row::event);
+        return Optional.ofNullable(findAll(sql, Map.of(id, publishedAt)).get(id));
+    }
+
+    /** Finds one or more rows by their ids and times. Leaves out those that are gone, or that this release cannot read. */
+    public static Map<UUID, OutboxEvent> findAll(Sql sql, Map<UUID, Instant> publishedAt) throws SQLException {
+        Fragment query = Fragment.of("SELECT " + COLUMNS + " FROM outbox_published")
+                .where(Fragment.in("id", publishedAt.keySet()))
+                .and(
+                        "published_at BETWEEN ? AND ?",
+                        Collections.min(publishedAt.values()),
+                        Collections.max(publishedAt.values()));
+        Map<UUID, OutboxEvent> found = new HashMap<>();
+        sql.forEach(
+                row -> {
+                    UUID id = sql.uuid(row, "id");
+                    if (Objects.equals(publishedAt.get(id), sql.instant(row, "published_at"))) {
+                        ShardId shard = new ShardId(row.getString("channel"), row.getInt("shard"));
+                        EventTable.Row read = new RowReader(sql.syntax(), shard).map(row);
+                        if (read.fault().isEmpty()) {
+                            found.put(id, read.event());
+                        }
+                    }
+                },
+                query);
+        return found;
     }
 
     /**

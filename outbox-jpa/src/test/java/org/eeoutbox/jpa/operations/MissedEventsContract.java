@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.store.relay.JdbcOutboxStore;
+import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -81,6 +84,34 @@ abstract class MissedEventsContract extends StackTraceContract {
         assertThat(preview.overtaken()).hasValue(3);
     }
 
+    @Test
+    void aCatchUpStoresManyRequestsWithEachStatementAndDoesNotReadThemAgain() throws SQLException {
+        missThreeEvents();
+        tables.blocked("b", 1_001);
+        tables.execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
+                + " schema_version, sequence, content_type, occurred_at, published_at) SELECT channel, shard, position,"
+                + " id, aggregatetype, aggregateid, type, 1, sequence, content_type, occurred_at, "
+                + tables.time("2020-01-02T00:00:00Z") + " FROM outbox_waiting");
+        tables.execute("DELETE FROM outbox_waiting");
+        tables.execute("UPDATE outbox_published SET headers = 'damaged' WHERE sequence = 500");
+        AtomicInteger statements = new AtomicInteger();
+        AtomicInteger rows = new AtomicInteger();
+        DataSource counted = BeforeStatement.countingRows(
+                BeforeStatement.watching(owner(), "", statement -> statements.incrementAndGet()), rows);
+
+        BulkOutcome outcome = catchUp(counted, WHY).outcome();
+
+        assertThat(outcome.done()).isEqualTo(1_002);
+        assertThat(outcome.passedOver().values()).containsExactly(1L);
+        assertThat(statements).hasValueLessThan(500);
+        // Each event is read for its page, and for its request.
+        assertThat(rows).hasValueLessThan(2_500);
+        assertThat(tables.rows("SELECT position, aggregateid FROM outbox_waiting ORDER BY position"))
+                .isEqualTo(tables.rows(
+                        "SELECT position, aggregateid FROM outbox_published WHERE sequence <> 500 ORDER BY position"));
+        assertThat(catchUp(WHY).outcome().done()).isZero();
+    }
+
     private OutboxStore missThreeEvents() throws SQLException {
         for (int sequence = 1; sequence <= 3; sequence++) {
             tables.published(Event.of("a", sequence), "2020-01-01T00:00:0" + sequence + "Z");
@@ -92,9 +123,13 @@ abstract class MissedEventsContract extends StackTraceContract {
     }
 
     private CatchUpReport catchUp(Intent intent) {
+        return catchUp(owner(), intent);
+    }
+
+    private CatchUpReport catchUp(DataSource source, Intent intent) {
         EventCriteria events =
                 EventCriteria.in(EventState.PUBLISHED).channel("orders").between(Instant.MIN, Instant.MAX);
-        return operations(owner()).catchUp(events, Set.of(), "ledger", intent, progress -> {});
+        return operations(source).catchUp(events, Set.of(), "ledger", intent, progress -> {});
     }
 
     /** Acks one claim, and returns the sequences of its events. */

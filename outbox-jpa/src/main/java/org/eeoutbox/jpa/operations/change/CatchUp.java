@@ -1,19 +1,16 @@
 package org.eeoutbox.jpa.operations.change;
 
-import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
@@ -24,7 +21,6 @@ import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
-import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
@@ -112,9 +108,7 @@ public final class CatchUp {
                 EventQuery.of(criteria).ofTypes(types).ofTypes(selected).and("e.published_at <= ?", start);
         OvertakenEvents overtaken = new OvertakenEvents(operator, channel, consumer);
         query.forEachPage(operator, PAGE, rows -> {
-            List<EventInfo> events = rows.stream().map(LocatedEvent::info).toList();
-            Step step =
-                    operator.run("deliver missed events", intent.dryRun(), session -> step(session, events, support));
+            Step step = operator.run("deliver missed events", intent.dryRun(), session -> step(session, rows, support));
             step.passedOver().forEach(reason -> passedOver.merge(reason, 1L, Long::sum));
             matched += step.requested().size() + step.passedOver().size();
             done += step.requested().size();
@@ -164,7 +158,7 @@ public final class CatchUp {
     }
 
     /** The locks keep other requests and erasures away. */
-    private Step step(Session session, List<EventInfo> events, CatchUpSupport support) throws SQLException {
+    private Step step(Session session, List<LocatedEvent> rows, CatchUpSupport support) throws SQLException {
         session.lockAgainstOperators(channel);
         session.lockAgainstOperators(ownChannel);
         RequestRows requests = new RequestRows(session.sql(), ownChannel);
@@ -172,12 +166,12 @@ public final class CatchUp {
         if (hold != null) {
             hold.renew(session);
         }
-        ConsumerTraces traces = new ConsumerTraces(session.sql(), channel, consumer, events);
+        ConsumerTraces traces = new ConsumerTraces(session.sql(), channel, consumer, rows);
         Set<UUID> seen = new HashSet<>();
-        int format = support.running() ? ReprocessRequest.CATCH_UP_FORMAT : ReprocessRequest.FORMAT;
-        List<EventInfo> requested = new ArrayList<>();
+        List<EventInfo> missed = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        for (EventInfo event : events) {
+        for (LocatedEvent row : rows) {
+            EventInfo event = row.info();
             if (traces.hasReceived(event) || !seen.add(event.id())) {
                 continue;
             }
@@ -185,10 +179,14 @@ public final class CatchUp {
                 reasons.add(DISCARDED);
             } else {
                 requireKeyExpected(event, support.keysExpectedFrom());
-                request(requests, event, format, traces.followsParkedEvent(event))
-                        .ifPresentOrElse(reasons::add, () -> requested.add(event));
+                missed.add(event);
             }
         }
+        int format = support.running() ? ReprocessRequest.CATCH_UP_FORMAT : ReprocessRequest.FORMAT;
+        MissedRequests stored = new MissedRequests(requests, traces, format);
+        stored.store(missed);
+        reasons.addAll(stored.passedOver());
+        List<EventInfo> requested = stored.requested();
         if (!requested.isEmpty()) {
             String detail = "The consumer '" + consumer + "' gets " + requested.size()
                     + " missed events of the channel '" + channel + "', from event "
@@ -197,23 +195,5 @@ public final class CatchUp {
             Audit.write(session, "catch-up", intent, new Decision(/* done= */ true, detail, null, null));
         }
         return new Step(requested, reasons);
-    }
-
-    /** Stores the request, or returns why it cannot. */
-    private static Optional<String> request(RequestRows requests, EventInfo event, int format, boolean afterParked)
-            throws SQLException {
-        OutboxEvent row =
-                History.find(requests.sql(), event.id(), event.since()).orElse(null);
-        if (row == null) {
-            return Optional.of("their rows in the history are gone, damaged or from a newer release");
-        }
-        UUID id = UuidCreator.getTimeOrderedEpoch();
-        Map<String, String> headers =
-                afterParked ? ReprocessRequest.ofMissedAfterParked(id, row) : ReprocessRequest.ofMissed(id, row);
-        if (!Reprocess.fits(headers)) {
-            return Optional.of("their headers leave no room for those of a request");
-        }
-        requests.insert(id, row, headers, format);
-        return Optional.empty();
     }
 }

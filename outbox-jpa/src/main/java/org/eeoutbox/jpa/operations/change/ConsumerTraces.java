@@ -13,6 +13,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.Headers;
 import org.eeoutbox.operations.EventInfo;
@@ -27,11 +28,12 @@ final class ConsumerTraces {
     private final Map<List<String>, Long> firstParked = new HashMap<>();
 
     /** Reads the parked events first, since one leaves its table only once it has an inbox key or an audit entry. The events are in the order of their publication. */
-    ConsumerTraces(Sql sql, String channel, String consumer, List<EventInfo> events) throws SQLException {
+    ConsumerTraces(Sql sql, String channel, String consumer, List<LocatedEvent> rows) throws SQLException {
+        List<EventInfo> events = rows.stream().map(LocatedEvent::info).toList();
         String ownChannel = Parking.channel(channel, consumer);
         List<UUID> ids = events.stream().map(EventInfo::id).toList();
         List<String> keys = ids.stream().map(UUID::toString).toList();
-        readParked(sql, ownChannel, events);
+        readParked(sql, ownChannel, rows);
 
         Fragment discards = Fragment.of("action = 'discard' AND (done IS NULL OR done = ?)", true);
         discarded.addAll(sql.strings(Fragment.of("SELECT origin_id FROM outbox_audit")
@@ -47,10 +49,17 @@ final class ConsumerTraces {
     }
 
     /** Reads all tables in one statement, so that a row which a relay moves between them is not overlooked. */
-    private void readParked(Sql sql, String ownChannel, List<EventInfo> events) throws SQLException {
-        List<String> aggregates =
-                events.stream().map(event -> event.aggregate().id()).distinct().toList();
-        Fragment condition = Fragment.of("channel = ?", ownChannel).and(Fragment.in("aggregateid", aggregates));
+    private void readParked(Sql sql, String ownChannel, List<LocatedEvent> rows) throws SQLException {
+        Set<String> ids = new HashSet<>();
+        long firstPosition = Long.MAX_VALUE;
+        for (LocatedEvent row : rows) {
+            ids.add(row.aggregate().id());
+            firstPosition = Math.min(firstPosition, row.position());
+        }
+        // A catch-up's request has its event's position, so this leaves out those of the earlier pages.
+        Fragment condition = Fragment.of("channel = ?", ownChannel)
+                .and(Fragment.in("aggregateid", ids))
+                .and("(format <> " + ReprocessRequest.CATCH_UP_FORMAT + " OR position >= ?)", firstPosition);
         Fragment query = Fragment.join(
                 " UNION ALL ",
                 StateTable.LIVE.stream()
