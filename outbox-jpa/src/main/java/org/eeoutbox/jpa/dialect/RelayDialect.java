@@ -75,6 +75,11 @@ public interface RelayDialect {
         return range;
     }
 
+    /** Locks rows by their keys without waiting for locks on other rows. */
+    default void lockRows(Sql sql, String table, Fragment condition) throws SQLException {
+        sql.exists(sql.syntax().selectForUpdate(table + " WHERE " + condition.text()), condition.parameters());
+    }
+
     /** Deletes rows by their keys without waiting for locks on other rows. */
     default int delete(Sql sql, String table, Fragment condition) throws SQLException {
         return sql.update(Fragment.of("DELETE FROM " + table).where(condition));

@@ -123,11 +123,7 @@ public class GuardedOperations extends Guarded implements OutboxOperations {
 
     @Override
     public BulkOutcome republish(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        Bulk.Action republish =
-                (session, row, consumers) -> consumers.explainChange(EventActions.republish(session, row));
-        return change(
-                Subject.of(criteria),
-                operator -> new Bulk(operator, intent, "republish", republish).run(criteria, progress));
+        return change(Subject.of(criteria), operator -> new Bulk(operator, intent).republish(criteria, progress));
     }
 
     @Override
@@ -141,11 +137,7 @@ public class GuardedOperations extends Guarded implements OutboxOperations {
 
     @Override
     public BulkOutcome discard(EventCriteria criteria, Intent intent, Consumer<BulkOutcome> progress) {
-        Bulk.Action discard = (session, row, consumers) ->
-                consumers.explainLoss(EventActions.discard(session, row), "deleted", List.of());
-        return change(
-                Subject.of(criteria),
-                operator -> new Bulk(operator, intent, "discard", discard).run(criteria, progress));
+        return change(Subject.of(criteria), operator -> new Bulk(operator, intent).discard(criteria, progress));
     }
 
     @Override

@@ -44,6 +44,13 @@ public final class BlockedAggregates {
             return new Key(row.getString("aggregatetype"), row.getString("aggregateid"));
         }
 
+        /** Groups the ids of distinct aggregates by their type. */
+        public static Map<String, List<String>> idsByType(Stream<Key> aggregates) {
+            return aggregates
+                    .distinct()
+                    .collect(Collectors.groupingBy(Key::type, Collectors.mapping(Key::id, Collectors.toList())));
+        }
+
         /** The condition for its rows in a channel. */
         public Fragment in(String channel) {
             return AggregateClause.of(channel, type, id);
@@ -107,10 +114,7 @@ public final class BlockedAggregates {
                 found.put(Key.of(row), Block.of(row));
             }
         };
-        Map<String, List<String>> idsByType = aggregates
-                .distinct()
-                .collect(Collectors.groupingBy(Key::type, Collectors.mapping(Key::id, Collectors.toList())));
-        for (Map.Entry<String, List<String>> ofType : idsByType.entrySet()) {
+        for (Map.Entry<String, List<String>> ofType : Key.idsByType(aggregates).entrySet()) {
             for (List<String> ids : Chunks.of(ofType.getValue(), KEYS_PER_QUERY)) {
                 Fragment rows = sql.syntax().blockedRows(sql, shard.channel(), ofType.getKey(), ids);
                 sql.forEach(collect, Fragment.of(READ).where(rows));

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.store;
 import static java.util.stream.Collectors.toSet;
 
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -20,8 +21,23 @@ public final class Texts {
      */
     public static String storable(Sql sql, String text, int longest) throws SQLException {
         String valid = storable(text, longest, Set.of());
-        Set<Integer> lacking = lacking(sql, valid);
-        return lacking.isEmpty() ? valid : storable(valid, longest, lacking);
+        return new Encoding(lacking(sql, valid)).storable(valid, longest);
+    }
+
+    /** The characters that a database lacks among those of some texts, so that it is asked only once for all of them. */
+    public record Encoding(Set<Integer> lacking) {
+
+        /** Asks the database about the texts' characters. Needs a transaction. */
+        public static Encoding of(Sql sql, Collection<String> texts) throws SQLException {
+            return new Encoding(
+                    Texts.lacking(sql, Texts.storable(String.join(" ", texts), Integer.MAX_VALUE, Set.of())));
+        }
+
+        /** Like {@link Texts#storable(Sql, String, int)}, for one of those texts. */
+        public String storable(String text, int longest) {
+            String valid = Texts.storable(text, longest, Set.of());
+            return lacking.isEmpty() ? valid : Texts.storable(valid, longest, lacking);
+        }
     }
 
     /** The characters of a text that this database cannot store. It is not asked about ASCII. */

@@ -69,6 +69,22 @@ final class BeforeStatement {
         });
     }
 
+    /** Counts the statements and savepoints of all connections. */
+    static DataSource countingStatements(DataSource source, AtomicInteger statements) {
+        return proxy(DataSource.class, (pool, open, credentials) -> {
+            Object result = call(source, open, credentials);
+            if (!(result instanceof Connection)) {
+                return result;
+            }
+            return proxy(Connection.class, (connection, method, arguments) -> {
+                if (method.getName().endsWith("Statement") || method.getName().endsWith("Savepoint")) {
+                    statements.incrementAndGet();
+                }
+                return call(result, method, arguments);
+            });
+        });
+    }
+
     /** Counts the rows that prepared queries return. */
     static DataSource countingRows(DataSource source, AtomicInteger rows) {
         return counting(DataSource.class, source, rows);

@@ -32,7 +32,7 @@ import org.eeoutbox.spi.ShardId;
 import org.junit.jupiter.api.Test;
 
 /** What operators can do with many events, whatever the database. */
-abstract class BulkContract extends InspectionContract {
+abstract class BulkContract extends BatchContract {
 
     private static final Consumer<BulkOutcome> SILENT = outcome -> {};
     private static final Optional<String> START = Optional.empty();

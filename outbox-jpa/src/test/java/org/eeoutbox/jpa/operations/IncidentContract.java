@@ -1,28 +1,35 @@
 package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.OutboxTables.Event;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Headers;
+import org.eeoutbox.jpa.store.state.UnpublishedEvents;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.DiscardReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.spi.OutboxStore.Claim;
 import org.eeoutbox.spi.OutboxStore.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Discarding events in any state, and retrying many at once, with the production roles. */
@@ -138,6 +145,80 @@ abstract class IncidentContract extends MissedEventsContract {
         assertThat(published)
                 .map(event -> event.previousSequence().orElseThrow())
                 .containsExactly(0L, 1_601L);
+    }
+
+    /** The discard is interrupted after its first step, which has not read the ends of the queue. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "true, 250", "false, 0", "false, 1", "false, 250"})
+    @Tag("guard")
+    void aStepInTheMiddleOfAQueueLeavesNoGap(boolean blocked, long kept) throws SQLException {
+        if (blocked) {
+            queue("a", 510);
+        } else {
+            try (Connection writer = owner().getConnection()) {
+                tables.pending(
+                        writer,
+                        IntStream.rangeClosed(1, 510)
+                                .mapToObj(sequence -> Event.of("a", sequence))
+                                .toList());
+            }
+        }
+        for (String table : UnpublishedEvents.TABLES) {
+            tables.execute("UPDATE " + table + " SET type = 'order.wrong' WHERE sequence <> " + kept);
+        }
+
+        assertThatThrownBy(() -> operations.discardUnpublished(WRONG, WHY, step -> {
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
+
+        operations.republish(EventCriteria.in(EventState.QUARANTINED), WHY, step -> {});
+        drain();
+        assertPublished(
+                "a",
+                510,
+                LongStream.rangeClosed(1, 501)
+                        .filter(sequence -> sequence != kept)
+                        .limit(500)
+                        .boxed()
+                        .toArray(Long[]::new));
+    }
+
+    @Test
+    @Tag("guard")
+    void anEventThatLeavesTheSelectionAfterItWasListedIsKept() throws SQLException {
+        queue("a", 1_510);
+        String repair = "UPDATE outbox_waiting SET type = 'order.repaired' WHERE sequence = 700";
+
+        operations.discardUnpublished(
+                ORDERS.type("order.placed"),
+                WHY,
+                step -> assertThatCode(() -> tables.execute(repair)).doesNotThrowAnyException());
+
+        drain();
+        assertThat(published).map(event -> event.sequence().orElseThrow()).containsExactly(700L);
+        assertThat(published.get(0).previousSequence()).hasValue(0);
+    }
+
+    @Test
+    void anEventThatIsAckedDuringAStepIsNotAuditedAsDiscarded() throws SQLException {
+        Event acked = tables.pending(wrong("a", 1));
+        Event discarded = tables.pending(wrong("a", 2));
+        tables.pending(Event.of("a", 3));
+        DataSource racing = BeforeStatement.once(
+                as("outbox_operator"),
+                "DELETE",
+                () -> tables.update("DELETE FROM outbox_event WHERE id = ?", acked.id()));
+
+        assertThat(operations(racing).discardUnpublished(WRONG, WHY, step -> {}).outcome())
+                .isEqualTo(new BulkOutcome(2, 1, Map.of("published meanwhile", 1L)));
+
+        assertThat(tables.rows("SELECT event_id FROM outbox_audit"))
+                .containsExactly(discarded.id().toString());
+        drain();
+        assertThat(published)
+                .map(event -> event.previousSequence().orElseThrow())
+                .containsExactly(1L);
     }
 
     @Test

@@ -157,6 +157,12 @@ public abstract class InnoDbDialect implements Dialect {
         return sql.first(eitherIsOn, "SELECT @@read_only, @@innodb_read_only").orElseThrow();
     }
 
+    /** Without the hint, locking most rows of a table may scan all of them and wait for uncommitted ones. */
+    @Override
+    public void lockRows(Sql sql, String table, Fragment condition) throws SQLException {
+        Dialect.super.lockRows(sql, table + " FORCE INDEX (PRIMARY)", condition);
+    }
+
     @Override
     public ClaimReader newClaimReader() {
         return new InnoDbClaimReader();

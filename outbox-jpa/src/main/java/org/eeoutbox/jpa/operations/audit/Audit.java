@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations.audit;
 
-import com.github.f4b6a3.uuid.UuidCreator;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
-import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Operator;
@@ -26,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes an audit entry in the transaction of the operation that it records. */
 public final class Audit {
-
-    private static final int MAX_ACTOR = 255;
-    private static final int MAX_ORIGIN = 255;
 
     private Audit() {}
 
@@ -55,6 +50,18 @@ public final class Audit {
     }
 
     public static void write(Session session, String action, Intent intent, Decision decision) throws SQLException {
+        writeAll(session, action, intent, List.of(decision));
+    }
+
+    /** Writes one entry for each decision, in their order. A decision about a copy must bring its original's id along. */
+    public static void writeAll(Session session, String action, Intent intent, List<Decision> decisions)
+            throws SQLException {
+        AuditInsert insert = new AuditInsert(session, action, intent);
+        decisions.forEach(decision -> insert.add(columns(decision), decision.done()));
+        insert.execute();
+    }
+
+    private static Map<String, @Nullable Object> columns(Decision decision) {
         Map<String, @Nullable Object> columns = new LinkedHashMap<>();
         AggregateKey aggregate = decision.aggregate();
         if (aggregate != null) {
@@ -77,7 +84,7 @@ public final class Audit {
             columns.put("reprocess_id", decision.request().get().id().toString());
             columns.put("reprocess_consumer", decision.request().get().consumer());
         }
-        insert(session, action, intent, decision.done(), columns);
+        return columns;
     }
 
     /** Records a pause or a resume. Only one that was rejected has a detail. */
@@ -86,7 +93,9 @@ public final class Audit {
         Map<String, @Nullable Object> columns = new LinkedHashMap<>(Map.of("channel", channel));
         columns.put(
                 "detail", outcome.done() ? null : ReleasedSentences.detail(/* done= */ false, outcome.explanation()));
-        insert(session, action, intent, outcome.done(), columns);
+        AuditInsert insert = new AuditInsert(session, action, intent);
+        insert.add(columns, outcome.done());
+        insert.execute();
     }
 
     /** A copy's sequence counts its consumer's parked events, and would be mistaken for the original's. */
@@ -113,36 +122,11 @@ public final class Audit {
 
     /** The operator's name as a column can hold it. The container puts no limit on a caller's name. */
     public static String actor(Session session) throws SQLException {
-        return Texts.storable(session.sql(), session.actor(), MAX_ACTOR);
+        return Texts.storable(session.sql(), session.actor(), AuditInsert.MAX_NAME);
     }
 
     /** A reason or a detail as a column can hold it. */
     public static String text(Session session, String text) throws SQLException {
         return Texts.storable(session.sql(), text, Integer.MAX_VALUE);
-    }
-
-    private static void insert(
-            Session session, String action, Intent intent, boolean done, Map<String, @Nullable Object> columns)
-            throws SQLException {
-        columns.put("id", UuidCreator.getTimeOrderedEpoch());
-        columns.put("actor", actor(session));
-        columns.put("action", action);
-        columns.put("reason", text(session, intent.reason()));
-        if (columns.get("detail") instanceof String detail) {
-            columns.put("detail", text(session, detail));
-        }
-        // These come from a parked event's headers, which can hold any character.
-        for (String column : List.of("origin_id", "origin_source")) {
-            if (columns.get(column) instanceof String value) {
-                columns.put(column, Texts.storable(session.sql(), value, MAX_ORIGIN));
-            }
-        }
-        columns.put("done", done);
-        session.sql()
-                .update(
-                        "INSERT INTO outbox_audit (at, " + String.join(", ", columns.keySet())
-                                + ") VALUES (CURRENT_TIMESTAMP, " + Sql.repeat("?", columns.size()) + ")",
-                        columns.values().toArray());
-        session.log().add(columns, done);
     }
 }

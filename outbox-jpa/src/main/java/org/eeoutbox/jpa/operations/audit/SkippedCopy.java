@@ -1,6 +1,5 @@
 package org.eeoutbox.jpa.operations.audit;
 
-import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -9,7 +8,6 @@ import org.eeoutbox.internal.consumer.EventOrder;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.jpa.operations.tables.Copies;
-import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.operations.EventInfo;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +24,12 @@ public record SkippedCopy(OptionalLong sequence, Optional<Position> origin) {
      * What to record of an event that is about to be skipped or discarded. Empty if it is no copy or only a request to reprocess,
      * or if the record would not identify the producer's event.
      */
-    public static Optional<SkippedCopy> of(Session session, EventInfo event) throws SQLException {
+    public static Optional<SkippedCopy> of(NamedEvent named) {
+        EventInfo event = named.row();
         if (!Copies.isCopy(event)) {
             return Optional.empty();
         }
-        Map<String, String> headers = session.events().headers(event.id());
+        Map<String, String> headers = named.headers();
         Optional<Position> origin = new EventOrder(headers).position();
         boolean identified = !ReprocessRequest.isMarked(headers)
                 && headers.containsKey(ParkingChannel.ORIGINAL_ID)

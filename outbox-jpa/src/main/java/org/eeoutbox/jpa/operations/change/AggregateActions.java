@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.operations.change;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,7 +39,7 @@ public final class AggregateActions {
                     id);
         }
         if (row.info().state() == EventState.QUARANTINED) {
-            return EventActions.republish(session, row);
+            return LockedEvents.of(session, row).retry().get(0);
         }
         if (EventActions.waitsFor(row.info(), Waiting.RUNNING)) {
             // If the event were due, another node would call its consumer a second time.
@@ -49,7 +50,7 @@ public final class AggregateActions {
                     id);
         }
         NamedEvent event = NamedEvent.read(session, row.info());
-        boolean moved = session.transitions(row.shardId()).makeDue(id);
+        boolean moved = !session.transitions(row.shardId()).makeDue(List.of(id)).isEmpty();
         String soon = session.soon(aggregate.channel());
         return moved
                 ? event.done("will be retried " + soon + ", followed by its successors.")
@@ -72,16 +73,16 @@ public final class AggregateActions {
                     event);
         }
         LocatedEvent row = session.events().live(id).orElse(null);
-        Optional<SkippedCopy> copy = row == null ? Optional.empty() : SkippedCopy.of(session, row.info());
+        NamedEvent named = row == null ? null : NamedEvent.read(session, row.info());
         int pending = Blocks.pendingBehind(session.sql(), aggregate);
         String freed = EventActions.withPending(
                         session.transitions(shard.orElseThrow()).skip(aggregate, id), pending)
                 .describe();
         String skipped = "was skipped and is quarantined; events unblocked: " + freed + ".";
-        if (row == null) {
+        if (named == null) {
             return new Decision(/* done= */ true, "Event " + id + " " + skipped, aggregate, id);
         }
-        return NamedEvent.read(session, row.info()).done(skipped).skipping(copy);
+        return named.done(skipped).skipping(SkippedCopy.of(named));
     }
 
     private static Decision notBlocked(Session session, AggregateKey aggregate) throws SQLException {

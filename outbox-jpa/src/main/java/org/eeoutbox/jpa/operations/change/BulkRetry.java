@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
-import org.eeoutbox.jpa.operations.audit.NamedEvent;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
@@ -19,7 +18,6 @@ import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.Outcome;
 import org.eeoutbox.spi.OutboxStore.Failed;
-import org.eeoutbox.spi.ShardId;
 
 /** Makes the retries of many events due, and explains what else they wait for. For one run. */
 public final class BulkRetry {
@@ -50,9 +48,9 @@ public final class BulkRetry {
                     + criteria.state() + " ones. Republish quarantined events.");
         }
         // If a running event were due, another node would call its consumer a second time.
-        EventQuery.of(criteria)
-                .and("e.reason IN (?, ?) AND e.error_kind <> ?", Waiting.RETRY, Waiting.REPLAY, Failed.RUNNING)
-                .forEachPage(operator, Bulk.PAGE, page -> Bulk.batches(page).forEach(this::retry));
+        EventQuery query = EventQuery.of(criteria)
+                .and("e.reason IN (?, ?) AND e.error_kind <> ?", Waiting.RETRY, Waiting.REPLAY, Failed.RUNNING);
+        ShardBatches.forEach(operator, query, this::retry);
         if (done > 0) {
             return new Outcome(true, operator.run("read the pauses", this::explain));
         }
@@ -73,20 +71,11 @@ public final class BulkRetry {
 
     /** Leaves out an event that has been tried or reserved since it was listed, which has changed its due time. */
     private int makeDue(Session session, List<LocatedEvent> rows) throws SQLException {
-        ShardId shard = rows.get(0).shardId();
-        session.lock(shard);
-        int changed = 0;
-        for (LocatedEvent listed : rows) {
-            LocatedEvent row = session.events().live(listed.id()).orElse(null);
-            if (row != null
-                    && row.info().waiting().equals(listed.info().waiting())
-                    && session.transitions(shard).makeDue(row.id())) {
-                Decision due = NamedEvent.read(session, row.info()).done("is due for its retry.");
-                Audit.writeWithOrigin(session, "retry", intent, due);
-                changed++;
-            }
-        }
-        return changed;
+        List<Decision> decisions = LockedEvents.lock(
+                        session, rows, (listed, now) -> now.waiting().equals(listed.waiting()))
+                .makeDue();
+        Audit.writeAll(session, "retry", intent, decisions);
+        return decisions.size();
     }
 
     private String explain(Session session) throws SQLException {

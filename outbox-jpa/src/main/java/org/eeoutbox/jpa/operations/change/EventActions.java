@@ -16,14 +16,10 @@ import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.RequestedWaits;
-import org.eeoutbox.jpa.store.state.CatchUpQueue;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
-import org.eeoutbox.jpa.store.state.Transitions;
 import org.eeoutbox.jpa.store.state.Transitions.Unblocked;
-import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Repair;
@@ -40,34 +36,10 @@ public final class EventActions {
     /** Gives a quarantined event, or one that awaits a retry, all its attempts again, beginning now. */
     public static Decision republish(Session session, UUID id) throws SQLException {
         LocatedEvent row = locked(session, id);
-        if (row != null && (awaitsRetry(row.info()) || backsOff(session, row.info()))) {
-            return restartAttempts(session, row);
+        if (row != null && (isQuarantined(row.info()) || awaitsRetry(row.info()) || backsOff(session, row.info()))) {
+            return LockedEvents.of(session, row).retry().get(0);
         }
-        return row != null && isQuarantined(row.info()) ? republish(session, row) : rejected(session, id, row);
-    }
-
-    /** The caller holds the lock. A skipped event is sent like a replay, so that it cannot block its aggregate again. */
-    public static Decision republish(Session session, LocatedEvent row) throws SQLException {
-        boolean skipped = isSkipped(session, row);
-        NamedEvent event = NamedEvent.read(session, row.info());
-        session.transitions(row.shardId()).requeue(row.id(), skipped ? Waiting.REPLAY : Waiting.RETRY);
-        String retried = "will be retried " + session.soon(row.aggregate().channel());
-        if (skipped) {
-            return event.done(retried + ", out of order: its aggregate has skipped it.");
-        }
-        return event.done(retried + (row.info().sequence().isPresent() ? ", followed by its successors." : "."));
-    }
-
-    /** Retries a waiting event now, with all its attempts. The caller holds the lock. */
-    static Decision restartAttempts(Session session, LocatedEvent row) throws SQLException {
-        session.transitions(row.shardId()).restartAttempts(row.id());
-        String soon = session.soon(row.aggregate().channel());
-        return NamedEvent.read(session, row.info()).done("will be retried " + soon + ".");
-    }
-
-    /** Whether a quarantined event's aggregate has continued without it. */
-    static boolean isSkipped(Session session, LocatedEvent row) throws SQLException {
-        return row.info().sequence().isPresent() && !isBlocker(session, row);
+        return rejected(session, id, row);
     }
 
     /** Deletes an event that is quarantined, awaits a retry, is its aggregate's next one, or waits without blocking another. */
@@ -83,32 +55,13 @@ public final class EventActions {
                         || waitsAlone(row.info())
                         || isNext(row.info())
                         || isOverdueRetry(session, row.info()))) {
-            return discard(session, row, wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate()));
+            int pending = wasPending ? 0 : Blocks.pendingBehind(session.sql(), row.aggregate());
+            return LockedEvents.of(session, row).discard(pending).get(0);
         }
         Decision rejected = rejected(session, id, row);
         return row != null && waitsFor(row.info(), Waiting.RETRY)
                 ? rejected.followedBy("It can be discarded once that retry has failed, or is a minute overdue.")
                 : rejected;
-    }
-
-    /** For one of many, whose pending successors would be too costly to count. The caller holds the lock. */
-    public static Decision discard(Session session, LocatedEvent row) throws SQLException {
-        return discard(session, row, 0);
-    }
-
-    private static Decision discard(Session session, LocatedEvent row, int pending) throws SQLException {
-        EventInfo event = row.info();
-        boolean blocks = isBlocker(session, row);
-        DiscardedEvent discarded = DiscardedEvent.read(session, row);
-        Transitions transitions = session.transitions(row.shardId());
-        transitions.discard(event.id(), event.state());
-        if (discarded.request()) {
-            AggregateKey key = event.aggregate();
-            new CatchUpQueue(session.sql(), key.channel(), new BlockedAggregates.Key(key.type(), key.id())).resume();
-        }
-        Unblocked freed =
-                blocks ? withPending(transitions.skip(event.aggregate(), event.id()), pending) : Unblocked.NONE;
-        return discarded.decision(freed);
     }
 
     /** Adds the successors that were still pending. */
@@ -159,7 +112,7 @@ public final class EventActions {
     }
 
     /** Locks an event and reads it; null if it is not in the outbox, or only in the history. */
-    static @Nullable LocatedEvent locked(Session session, UUID id) throws SQLException {
+    private static @Nullable LocatedEvent locked(Session session, UUID id) throws SQLException {
         LocatedEvent row = session.events().live(id).orElse(null);
         if (row == null) {
             return null;
@@ -181,11 +134,6 @@ public final class EventActions {
         }
         session.transitions(row.shardId()).withdraw(id, retryAfter);
         return session.events().live(id).orElse(null);
-    }
-
-    private static boolean isBlocker(Session session, LocatedEvent row) throws SQLException {
-        return row.info().sequence().isPresent()
-                && Blocks.blocker(session.sql(), row.aggregate()).equals(Optional.of(row.id()));
     }
 
     static boolean isQuarantined(EventInfo event) {

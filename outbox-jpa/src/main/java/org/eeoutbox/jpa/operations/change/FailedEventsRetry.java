@@ -77,32 +77,23 @@ public final class FailedEventsRetry {
     }
 
     private void retryAll(EventQuery query) {
-        query.forEachPage(operator, Bulk.PAGE, page -> {
-            for (List<LocatedEvent> rows : Bulk.batches(page)) {
-                operator.run("retry events", intent.dryRun(), session -> retry(session, rows))
-                        .forEach(this::count);
-                progress.accept(outcome());
-            }
+        ShardBatches.forEach(operator, query, rows -> {
+            operator.run("retry events", intent.dryRun(), session -> retry(session, rows))
+                    .forEach(this::count);
+            progress.accept(outcome());
         });
     }
 
     private List<Retried> retry(Session session, List<LocatedEvent> rows) throws SQLException {
         ChannelConsumers consumers = ChannelConsumers.read(session);
-        List<Retried> retried = new ArrayList<>();
-        for (LocatedEvent listed : rows) {
-            LocatedEvent row = EventActions.locked(session, listed.id());
-            if (row == null
-                    || row.info().state() != listed.info().state()
-                    || !row.info().hasFailed()) {
-                continue;
-            }
-            boolean inQuarantine = EventActions.isQuarantined(row.info());
-            retried.add(new Retried(row.info(), inQuarantine && EventActions.isSkipped(session, row)));
-            Decision decision =
-                    inQuarantine ? EventActions.republish(session, row) : EventActions.restartAttempts(session, row);
-            Audit.writeWithOrigin(session, "republish", intent, consumers.explainChange(decision));
-        }
-        return retried;
+        LockedEvents events =
+                LockedEvents.lock(session, rows, (listed, now) -> now.state() == listed.state() && now.hasFailed());
+        List<Decision> decisions =
+                events.retry().stream().map(consumers::explainChange).toList();
+        Audit.writeAll(session, "republish", intent, decisions);
+        return events.rows().stream()
+                .map(event -> new Retried(event, events.isSkipped(event)))
+                .toList();
     }
 
     private void count(Retried retried) {

@@ -3,7 +3,7 @@ package org.eeoutbox.jpa.operations.change;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +18,10 @@ import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Chunks;
 import org.eeoutbox.jpa.jdbc.Fragment;
+import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.audit.NamedEvent;
 import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -43,15 +46,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Discards events in all unpublished states. For one run.
  *
- * <p>Each transaction locks a shard, and then selects and deletes the next range of positions in all three tables. An event keeps its
- * position when it moves between them, so it is met once, whatever relays and earlier steps do to it.
+ * <p>Each transaction locks a shard, and then reads and deletes the events of one of the {@link DiscardSteps}, in whichever table
+ * relays and earlier steps have left them.
  */
 public final class UnpublishedDiscard {
 
-    private static final int STEP = 500;
-
-    /** One transaction's result. {@code end} is the last position that it has covered. */
-    private record Step(long end, List<EventInfo> deleted, List<String> passedOver, int gaps) {}
+    /** One transaction's result, with the steps that remain. */
+    private record Step(DiscardSteps rest, List<EventInfo> deleted, List<String> passedOver, int gaps) {}
 
     private final Operator operator;
     private final Intent intent;
@@ -89,7 +90,7 @@ public final class UnpublishedDiscard {
         CopiesOutsideSelection copies =
                 operator.run("find parked events", session -> CopiesOutsideSelection.find(session, criteria, until));
         copies.toDelete().forEach((shard, ids) -> {
-            for (List<UUID> chunk : Chunks.of(ids, STEP)) {
+            for (List<UUID> chunk : Chunks.of(ids, DiscardSteps.SIZE)) {
                 discardIn(shard, Fragment.in("e.id", chunk));
             }
         });
@@ -121,58 +122,69 @@ public final class UnpublishedDiscard {
     }
 
     private void discardIn(ShardId shard, Fragment selection) {
-        long covered = Long.MIN_VALUE;
-        while (covered < Long.MAX_VALUE) {
-            long after = covered;
-            Step step =
-                    operator.run("discard events", intent.dryRun(), session -> step(session, shard, selection, after));
-            covered = step.end();
+        DiscardSteps rest = DiscardSteps.of(shard, selection);
+        while (!rest.isFinished()) {
+            DiscardSteps steps = rest;
+            Step step = operator.run("discard events", intent.dryRun(), session -> step(session, steps));
+            rest = step.rest();
             count(step);
             progress.accept(new BulkOutcome(matched, done, passedOver));
         }
     }
 
-    private Step step(Session session, ShardId shard, Fragment selection, long after) throws SQLException {
+    private Step step(Session session, DiscardSteps known) throws SQLException {
+        ShardId shard = known.shard();
         String obstacle = lock(session, shard);
-        Fragment ahead = selection.and(
-                "e.channel = ? AND e.shard = ? AND e.position > ?", shard.channel(), shard.shard(), after);
-        long end = endOfStep(session, ahead);
-        List<DiscardedEvent> chosen = new ArrayList<>();
+        DiscardSteps steps = known.listed(session.sql());
+        List<EventInfo> chosen = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        for (StateTable table : StateTable.LIVE) {
-            for (LocatedEvent row :
-                    session.events().list(table, ahead.and("e.position <= ?", end), "e.position", Integer.MAX_VALUE)) {
-                if (obstacle != null) {
-                    reasons.add(obstacle);
-                } else if (EventActions.waitsFor(row.info(), Waiting.REPLAY)) {
-                    // Its time is the original's, so it may be newer than the preview.
-                    reasons.add("an operator has asked to send them again; discard them by ID");
-                } else if (shard.shard() != ScheduledEvents.SHARD || session.lockScheduled(row.id())) {
-                    chosen.add(DiscardedEvent.read(session, row));
-                }
+        for (EventInfo event : read(session, steps)) {
+            if (obstacle != null) {
+                reasons.add(obstacle);
+            } else if (EventActions.waitsFor(event, Waiting.REPLAY)) {
+                // Its time is the original's, so it may be newer than the preview.
+                reasons.add("an operator has asked to send them again; discard them by ID");
+            } else {
+                chosen.add(event);
             }
         }
+        List<NamedEvent> named = NamedEvent.readAll(session, chosen);
         QueueRemoval.Result result = new QueueRemoval(session.sql(), session.dialect(), shard)
-                .remove(chosen.stream().map(event -> event.row().info()).toList(), selection);
+                .remove(chosen, steps.selection(), steps.endOfNext());
         ChannelConsumers consumers = ChannelConsumers.read(session);
         List<EventInfo> deleted = new ArrayList<>();
-        for (DiscardedEvent event : chosen) {
+        List<Decision> decisions = new ArrayList<>();
+        for (NamedEvent event : named) {
             if (result.deleted().contains(event.row().id())) {
-                Audit.write(
-                        session,
-                        "discard",
-                        intent,
-                        consumers.explainLoss(event.decision(Unblocked.NONE), "deleted", List.of()));
-                deleted.add(event.row().info());
+                Decision decision = new DiscardedEvent(event).decision(Unblocked.NONE);
+                decisions.add(consumers.explainLoss(decision, "deleted", List.of()));
+                deleted.add(event.row());
             } else {
                 reasons.add("published meanwhile");
             }
         }
+        Audit.writeAll(session, "discard", intent, decisions);
         boolean excused = Copies.isCopy(shard.channel());
-        return new Step(end, deleted, reasons, excused ? 0 : result.gaps());
+        return new Step(steps.next(), deleted, reasons, excused ? 0 : result.gaps());
     }
 
-    /** Locks the shard, or returns why its events cannot be discarded. Scheduled events are locked one by one. */
+    /** Reads the current step's events under their lock. Scheduled events are in no shard, so their own rows are locked. */
+    private static List<EventInfo> read(Session session, DiscardSteps steps) throws SQLException {
+        // A sudden backlog outdates the planner's statistics, and rows must still be found by their indexes.
+        session.dialect().prepareSettlement(session.sql(), SqlRunner.IDLE_TIMEOUT);
+        if (steps.shard().shard() == ScheduledEvents.SHARD) {
+            session.lockScheduled(steps.ids());
+        }
+        List<EventInfo> events = new ArrayList<>();
+        for (StateTable table : StateTable.LIVE) {
+            session.events().list(table, steps.rows(), "", Integer.MAX_VALUE).stream()
+                    .sorted(Comparator.comparingLong(LocatedEvent::position))
+                    .forEach(row -> events.add(row.info()));
+        }
+        return events;
+    }
+
+    /** Locks the shard, or returns why its events cannot be discarded. */
     private static @Nullable String lock(Session session, ShardId shard) throws SQLException {
         if (shard.shard() == ScheduledEvents.SHARD) {
             return null;
@@ -185,18 +197,6 @@ public final class UnpublishedDiscard {
             return "an external reader publishes them from the WAL, even if they are deleted";
         }
         return served ? null : "no relay has registered their channel";
-    }
-
-    private static long endOfStep(Session session, Fragment ahead) throws SQLException {
-        List<Long> positions = new ArrayList<>();
-        for (StateTable table : StateTable.LIVE) {
-            Fragment query = Fragment.of("SELECT e.position FROM " + table.tableName() + " e")
-                    .where(ahead)
-                    .append(" ORDER BY e.position" + session.sql().syntax().limit(STEP + 1));
-            positions.addAll(session.sql().list(row -> row.getLong(1), query));
-        }
-        Collections.sort(positions);
-        return positions.size() > STEP ? positions.get(STEP - 1) : Long.MAX_VALUE;
     }
 
     private void count(Step step) {

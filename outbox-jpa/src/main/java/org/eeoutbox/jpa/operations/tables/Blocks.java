@@ -3,11 +3,16 @@ package org.eeoutbox.jpa.operations.tables;
 import static java.util.Objects.requireNonNull;
 
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.store.BlockedAggregates;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.EventDetails.Block;
@@ -54,6 +59,21 @@ public final class Blocks {
                 row -> sql.uuid(row, "event_id"),
                 select("SELECT event_id FROM outbox_blocked", aggregate)
                         .and("held = " + sql.syntax().literal(true)));
+    }
+
+    /** The events that block some aggregates of one channel, whose shard is locked. Takes one statement for each aggregate type. */
+    public static Set<UUID> blockers(Sql sql, String channel, List<AggregateKey> aggregates) throws SQLException {
+        Map<String, List<String>> idsByType = BlockedAggregates.Key.idsByType(
+                aggregates.stream().map(each -> new BlockedAggregates.Key(each.type(), each.id())));
+        Set<UUID> blockers = new HashSet<>();
+        for (Map.Entry<String, List<String>> ofType : idsByType.entrySet()) {
+            blockers.addAll(sql.list(
+                    row -> sql.uuid(row, "event_id"),
+                    Fragment.of("SELECT event_id FROM outbox_blocked")
+                            .where(sql.syntax().blockedRows(sql, channel, ofType.getKey(), ofType.getValue()))
+                            .and("held = " + sql.syntax().literal(true))));
+        }
+        return blockers;
     }
 
     /** Locks the shard of an aggregate that has a block or a skipped event, and returns that shard. */

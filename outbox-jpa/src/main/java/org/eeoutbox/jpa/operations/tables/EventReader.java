@@ -4,11 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -105,6 +109,19 @@ public record EventReader(Sql sql) {
         return Optional.empty();
     }
 
+    /** Finds those of some events that are unpublished, each in the table that {@link #live(UUID)} prefers. Shortens their errors. */
+    public Map<UUID, LocatedEvent> live(Collection<UUID> ids) throws SQLException {
+        Map<UUID, LocatedEvent> found = new HashMap<>();
+        Set<UUID> missing = new HashSet<>(ids);
+        for (StateTable table : StateTable.LIVE) {
+            if (!missing.isEmpty()) {
+                list(table, Fragment.in("e.id", missing), "", missing.size()).forEach(row -> found.put(row.id(), row));
+                missing.removeAll(found.keySet());
+            }
+        }
+        return found;
+    }
+
     /** Finds an unpublished event, or else its last publication. */
     public Optional<LocatedEvent> anywhere(UUID id) throws SQLException {
         Optional<LocatedEvent> live = live(id);
@@ -143,6 +160,17 @@ public record EventReader(Sql sql) {
     public Map<String, String> headers(UUID id) throws SQLException {
         return Headers.fromDamagedColumn(
                 content(id).flatMap(EventContent::headers).orElse(null));
+    }
+
+    /** The headers of some rows of one table, by id. Damaged headers count as none. */
+    public Map<UUID, Map<String, String>> headers(StateTable table, Collection<UUID> ids) throws SQLException {
+        Map<UUID, Map<String, String>> headers = new HashMap<>();
+        if (!ids.isEmpty()) {
+            sql.forEach(
+                    row -> headers.put(sql.uuid(row, "id"), Headers.fromDamagedColumn(row.getString("headers"))),
+                    Fragment.of("SELECT id, headers FROM " + table.tableName()).where(Fragment.in("id", ids)));
+        }
+        return headers;
     }
 
     private Fragment select(StateTable table, String error, String links) {

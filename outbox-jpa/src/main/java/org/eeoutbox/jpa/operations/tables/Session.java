@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.dialect.Dialect;
+import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
 import org.eeoutbox.jpa.schema.Publisher;
@@ -97,6 +98,12 @@ public final class Session {
     public boolean lockScheduled(UUID id) throws SQLException {
         String row = "outbox_waiting WHERE id = ? AND shard = " + ScheduledEvents.SHARD;
         return dialect.lock(sql.withTimeout(LOCK_TIMEOUT_SECONDS), SqlRunner.IDLE_TIMEOUT, row, id);
+    }
+
+    /** Locks those of some events that are still scheduled. */
+    public void lockScheduled(List<UUID> ids) throws SQLException {
+        Fragment rows = Fragment.in("id", ids).and("shard = " + ScheduledEvents.SHARD);
+        dialect.lockRows(sql.withTimeout(LOCK_TIMEOUT_SECONDS), "outbox_waiting", rows);
     }
 
     /** Keeps other operators away from a channel until the transaction ends. Relays wait only to release scheduled events. */

@@ -1,7 +1,9 @@
 package org.eeoutbox.jpa.store.state;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,6 +18,9 @@ import org.eeoutbox.spi.ShardId;
 final class BlockedTable {
 
     private static final Fragment DELETE = Fragment.of("DELETE FROM outbox_blocked");
+
+    /** The row of one aggregate. */
+    record Entry(BlockedAggregates.Key key, UUID event, Block block) {}
 
     private final Sql sql;
     private final ShardId shard;
@@ -61,19 +66,36 @@ final class BlockedTable {
     }
 
     void replace(BlockedAggregates.Key key, UUID id, Block block) throws SQLException {
-        sql.update(DELETE.where(rowOf(key)));
+        replaceAll(List.of(new Entry(key, id, block)));
+    }
+
+    /** Replaces the rows of different aggregates. */
+    void replaceAll(List<Entry> entries) throws SQLException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        Map<String, List<String>> idsByType =
+                BlockedAggregates.Key.idsByType(entries.stream().map(Entry::key));
+        for (Map.Entry<String, List<String>> ofType : idsByType.entrySet()) {
+            sql.update(
+                    DELETE.where(sql.syntax().blockedRows(sql, shard.channel(), ofType.getKey(), ofType.getValue())));
+        }
+        List<Fragment> rows = new ArrayList<>();
+        for (Entry entry : entries) {
+            rows.add(Fragment.of(
+                    "(?, ?, ?, ?, ?, ?, ?, ?, CURRENT_TIMESTAMP)",
+                    shard.channel(),
+                    entry.key().type(),
+                    entry.key().id(),
+                    shard.shard(),
+                    entry.event(),
+                    entry.block().sequence(),
+                    entry.block().previousSequence(),
+                    entry.block().held()));
+        }
         String insert = "INSERT INTO outbox_blocked (channel, aggregatetype, aggregateid, shard, event_id, sequence,"
-                + " previous_sequence, held, since) VALUES (?, ?, ?, ?, ?, ?, ?, ?, CURRENT_TIMESTAMP)";
-        change(Fragment.of(
-                insert,
-                shard.channel(),
-                key.type(),
-                key.id(),
-                shard.shard(),
-                id,
-                block.sequence(),
-                block.previousSequence(),
-                block.held()));
+                + " previous_sequence, held, since) VALUES ";
+        change(Fragment.of(insert).append(Fragment.join(", ", rows)));
     }
 
     Optional<Block> find(BlockedAggregates.Key key) throws SQLException {

@@ -256,7 +256,7 @@ public final class Transitions {
             return found;
         }
         String insert = intoWaiting(diagnosis) + columns(row) + ", ?, " + dialect.later() + values;
-        return move(PENDING, id, Fragment.of(insert, failure.toArray()), "");
+        return move(PENDING, byId(id), Fragment.of(insert, failure.toArray()), "");
     }
 
     /**
@@ -266,18 +266,23 @@ public final class Transitions {
     private boolean quarantine(String from, UUID id, Fragment values, String diagnosis) throws SQLException {
         String insert = "INSERT INTO outbox_quarantine (" + ALL + ", attempts, error_kind, error" + diagnosis
                 + ", quarantined_at) SELECT ";
-        return move(from, id, Fragment.of(insert).append(values).append(", CURRENT_TIMESTAMP"), notIn(QUARANTINE));
+        return move(
+                from, byId(id), Fragment.of(insert).append(values).append(", CURRENT_TIMESTAMP"), notIn(QUARANTINE));
     }
 
-    /** Copies one event, if it meets a condition, and deletes the original. Returns whether it was there. */
-    private boolean move(String from, UUID id, Fragment insert, String and) throws SQLException {
+    /** Copies those of some events that meet a condition, and deletes all the originals. Returns whether any was there. */
+    private boolean move(String from, Fragment ids, Fragment insert, String and) throws SQLException {
         if (!from.equals(PENDING)) {
-            // The row is locked first: an erasure redacts errors without the shard's lock, and copying a stale row
+            // The rows are locked first: an erasure redacts errors without the shard's lock, and copying a stale row
             // would undo that.
-            sql.exists(dialect.selectForUpdate(from + " WHERE id = ?"), id);
+            dialect.lockRows(sql, from, ids);
         }
-        int copied = sql.update(insert.append(" FROM " + from + " e WHERE id = ?" + and, id));
-        return copied + dialect.delete(sql, from, Fragment.of("id = ?", id)) > 0;
+        int copied = sql.update(insert.append(" FROM " + from + " e").where(ids).append(and));
+        return copied + dialect.delete(sql, from, ids) > 0;
+    }
+
+    private static Fragment byId(UUID id) {
+        return Fragment.of("id = ?", id);
     }
 
     /**
@@ -307,31 +312,34 @@ public final class Transitions {
         return sql.exists(query, shard.channel(), shard.shard(), event.position(), key.type(), key.id());
     }
 
-    /** Makes a quarantined event due now, for one of the reasons in {@link Waiting}. */
-    public void requeue(UUID id, String reason) throws SQLException {
+    /** Makes quarantined events due now, for one of the reasons in {@link Waiting}. */
+    public void requeue(List<UUID> ids, String reason) throws SQLException {
+        if (ids.isEmpty()) {
+            return;
+        }
         String insert = intoWaiting(DiagnosisColumns.each(", %s")) + ALL
                 + ", ?, CURRENT_TIMESTAMP, 0, error_kind, error" + DiagnosisColumns.each(", %s");
-        move(QUARANTINE, id, Fragment.of(insert, reason), "");
-        OperatorRetry.putFirst(sql, shard, id);
+        move(QUARANTINE, Fragment.in("id", ids), Fragment.of(insert, reason), "");
+        OperatorRetry.putFirst(sql, shard, ids);
     }
 
-    /** Makes a waiting event due, also for transactions that began earlier; {@code false} if it was due already. */
-    public boolean makeDue(UUID id) throws SQLException {
-        String update = "UPDATE outbox_waiting SET available_at = LEAST(occurred_at, CURRENT_TIMESTAMP) WHERE id = ?"
-                + " AND (available_at IS NULL OR available_at > CURRENT_TIMESTAMP)";
-        return sql.update(update, id) > 0;
+    /** Makes waiting events due, also for transactions that began earlier. Returns those that were not due yet. */
+    public List<UUID> makeDue(List<UUID> ids) throws SQLException {
+        return OperatorRetry.makeDue(sql, ids);
     }
 
-    /** Resets a waiting event's attempts and makes it due, as {@link #requeue} does for a quarantined event. */
-    public void restartAttempts(UUID id) throws SQLException {
-        OperatorRetry.resetAttempts(sql, id);
-        makeDue(id);
-        OperatorRetry.putFirst(sql, shard, id);
+    /** Resets waiting events' attempts and makes them due, as {@link #requeue} does for quarantined events. */
+    public void restartAttempts(List<UUID> ids) throws SQLException {
+        if (!ids.isEmpty()) {
+            OperatorRetry.resetAttempts(sql, ids);
+            makeDue(ids);
+            OperatorRetry.putFirst(sql, shard, ids);
+        }
     }
 
-    /** Deletes a quarantined or waiting event. */
-    public void discard(UUID id, EventState state) throws SQLException {
-        dialect.delete(sql, state == EventState.QUARANTINED ? QUARANTINE : WAITING, Fragment.of("id = ?", id));
+    /** Deletes events that are all quarantined, or all waiting. */
+    public void discard(List<UUID> ids, EventState state) throws SQLException {
+        dialect.delete(sql, state == EventState.QUARANTINED ? QUARANTINE : WAITING, Fragment.in("id", ids));
     }
 
     /**
