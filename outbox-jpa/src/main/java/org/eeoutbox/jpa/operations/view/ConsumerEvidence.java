@@ -30,6 +30,8 @@ record ConsumerEvidence(
     /** The event's rows on the consumer's own channel, and the operations there, newest first. */
     record Traces(List<LinkedRow> rows, List<AuditRecord> actions) {
 
+        static final Traces NONE = new Traces(List.of(), List.of());
+
         Traces only(Predicate<UUID> ids) {
             return new Traces(
                     rows.stream().filter(row -> ids.test(row.id())).toList(),
@@ -82,7 +84,7 @@ record ConsumerEvidence(
 
     ConsumerView view(Finding inbox, Traces all, Optional<ConsumerView> reprocessing) {
         List<UUID> requests = event.requests();
-        Traces copies = all.only(id -> !requests.contains(id));
+        Traces copies = requests.isEmpty() ? all : all.only(id -> !requests.contains(id));
         Conclusion conclusion = conclude(inbox, copies);
         boolean ended = conclusion.state() == State.DISCARDED || conclusion.state() == State.UNKNOWN;
         if (ended

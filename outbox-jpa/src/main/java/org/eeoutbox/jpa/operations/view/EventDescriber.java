@@ -195,13 +195,7 @@ final class EventDescriber {
         }
         List<ConsumerView> views = new ArrayList<>();
         for (String name : names) {
-            ConsumerEvidence.Traces traces = new ConsumerEvidence.Traces(
-                    event.copies().stream()
-                            .filter(copy -> name.equals(parkedFor.get(copy.channel())))
-                            .toList(),
-                    event.actions().stream()
-                            .filter(action -> name.equals(parkedFor.get(action.channel())))
-                            .toList());
+            ConsumerEvidence.Traces traces = traces(event, name, parkedFor);
             ConsumerEvidence facts = new ConsumerEvidence(
                     name,
                     event,
@@ -224,6 +218,20 @@ final class EventDescriber {
             }
         }
         return List.copyOf(views);
+    }
+
+    /** {@code parkedFor} has the consumer of each channel on which the event has or had a copy. */
+    private static ConsumerEvidence.Traces traces(EventFacts event, String consumer, Map<String, String> parkedFor) {
+        if (!parkedFor.containsValue(consumer)) {
+            return ConsumerEvidence.Traces.NONE;
+        }
+        return new ConsumerEvidence.Traces(
+                event.copies().stream()
+                        .filter(copy -> consumer.equals(parkedFor.get(copy.channel())))
+                        .toList(),
+                event.actions().stream()
+                        .filter(action -> consumer.equals(parkedFor.get(action.channel())))
+                        .toList());
     }
 
     private boolean ignores(String consumer, EventFacts event) {
@@ -254,6 +262,9 @@ final class EventDescriber {
                 .flatMap(row -> row.info().failure())
                 .map(EventInfo.Failure::error)
                 .orElse("");
+        if (error.isEmpty()) {
+            return Optional.empty();
+        }
         ReleasedSentences.FailedMethod method =
                 ReleasedSentences.failedMethod(error).orElse(null);
         if (method == null) {

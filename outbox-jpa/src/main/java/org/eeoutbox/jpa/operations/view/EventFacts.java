@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,14 +26,33 @@ import org.eeoutbox.jpa.operations.tables.LinkedRow;
 import org.eeoutbox.jpa.store.copies.SkippedCopies;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.EventView;
+import org.jspecify.annotations.Nullable;
 
 /** All that the tables have about one event, apart from the inbox: its own rows, its parked copies and the audit's entries. */
 final class EventFacts {
 
+    private static final Comparator<AuditRecord> NEWEST_FIRST = comparing(
+                    (AuditRecord action) -> action.entry().at())
+            .thenComparing(action -> action.entry().id().toString())
+            .reversed();
+
     private final String id;
     private final String key;
     private final List<LinkedRow> rows = new ArrayList<>();
+    private final List<LinkedRow> ownRows = new ArrayList<>();
+    private final List<LinkedRow> copies = new ArrayList<>();
     private final List<AuditRecord> actions = new ArrayList<>();
+
+    /** Null until it is needed, and again after an addition. */
+    private @Nullable Derived derived;
+
+    /** The facts that a view needs many times for each of up to 10,000 events, so that they are derived only once. */
+    private record Derived(
+            Optional<LinkedRow> own,
+            List<AuditRecord> actions,
+            List<AuditRecord> ownActions,
+            List<UUID> requests,
+            Set<String> parkingChannels) {}
 
     EventFacts(String id) {
         this(id, id);
@@ -46,6 +66,9 @@ final class EventFacts {
 
     /** Of one event's or one consumer's rows, the one that counts: an undelivered one, or else the last. */
     static Optional<LinkedRow> current(List<LinkedRow> rows) {
+        if (rows.size() <= 1) {
+            return rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(0));
+        }
         List<LinkedRow> live = rows.stream()
                 .filter(row -> !row.isPublished() && !hasMoved(row, rows))
                 .toList();
@@ -67,10 +90,25 @@ final class EventFacts {
 
     void add(LinkedRow row) {
         rows.add(row);
+        (row.isCopy() ? copies : ownRows).add(row);
+        derived = null;
     }
 
     void add(AuditRecord action) {
         actions.add(action);
+        derived = null;
+    }
+
+    private Derived derived() {
+        if (derived == null) {
+            List<AuditRecord> newestFirst = new ArrayList<>(actions);
+            newestFirst.sort(NEWEST_FIRST);
+            List<AuditRecord> ownActions = new ArrayList<>(newestFirst);
+            ownActions.removeIf(AuditRecord::isAboutCopy);
+            derived = new Derived(
+                    current(ownRows), List.copyOf(newestFirst), ownActions, findRequests(), findParkingChannels());
+        }
+        return derived;
     }
 
     String id() {
@@ -78,28 +116,24 @@ final class EventFacts {
     }
 
     List<LinkedRow> ownRows() {
-        return rows.stream().filter(row -> !row.isCopy()).toList();
+        return Collections.unmodifiableList(ownRows);
     }
 
     Optional<LinkedRow> own() {
-        return current(ownRows());
+        return derived().own();
     }
 
     List<LinkedRow> copies() {
-        return rows.stream().filter(LinkedRow::isCopy).toList();
+        return Collections.unmodifiableList(copies);
     }
 
     /** Newest first. */
     List<AuditRecord> actions() {
-        return actions.stream()
-                .sorted(comparing((AuditRecord action) -> action.entry().at())
-                        .thenComparing(action -> action.entry().id().toString())
-                        .reversed())
-                .toList();
+        return derived().actions();
     }
 
     private Stream<AuditRecord> ownActions() {
-        return actions().stream().filter(action -> !action.isAboutCopy());
+        return derived().ownActions().stream();
     }
 
     /** The operation that has deleted the event itself. One that has deleted its replay does not count. */
@@ -119,6 +153,10 @@ final class EventFacts {
 
     /** The ids of the requests to process it again, newest first. The audit also has those that were discarded. */
     List<UUID> requests() {
+        return derived().requests();
+    }
+
+    private List<UUID> findRequests() {
         Map<UUID, Instant> requested = new HashMap<>();
         rows.stream()
                 .filter(LinkedRow::isRequest)
@@ -139,6 +177,10 @@ final class EventFacts {
 
     /** The channels on which it has or had parked copies. */
     Set<String> parkingChannels() {
+        return derived().parkingChannels();
+    }
+
+    private Set<String> findParkingChannels() {
         Set<String> channels = new TreeSet<>();
         copies().forEach(copy -> channels.add(copy.channel()));
         actions.stream().filter(AuditRecord::isAboutCopy).forEach(action -> channels.add(action.channel()));

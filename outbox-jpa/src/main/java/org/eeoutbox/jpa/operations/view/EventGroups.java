@@ -27,11 +27,19 @@ final class EventGroups {
     private final Map<String, EventFacts> events = new LinkedHashMap<>();
 
     private final Map<UUID, EventFacts> byRowId = new HashMap<>();
+    private final Map<String, List<EventFacts>> byId = new HashMap<>();
+
+    /** The events that have rows, by their producer's sequence or else by their own. */
+    private final Map<Long, List<EventFacts>> bySequence = new HashMap<>();
+
     private final List<AuditEntry> others = new ArrayList<>();
 
     EventGroups(String aggregateId, Collection<LinkedRow> rows, List<AuditRecord> actions) {
         this.aggregateId = aggregateId;
         rows.forEach(this::add);
+        if (actions.stream().anyMatch(EventGroups::namesOnlySequence)) {
+            events.values().forEach(this::indexBySequence);
+        }
 
         for (AuditRecord action : actions) {
             if (action.done() && !action.isAboutCopy()) {
@@ -58,13 +66,44 @@ final class EventGroups {
         String id = row.originalId()
                 .filter(original -> row.isCopy())
                 .orElse(row.id().toString());
-        EventFacts event = events.computeIfAbsent(key, absent -> new EventFacts(id));
+        EventFacts event = event(key, id);
         event.add(row);
         byRowId.put(row.id(), event);
     }
 
     private EventFacts event(String id) {
-        return events.computeIfAbsent(id, EventFacts::new);
+        return event(id, id);
+    }
+
+    private EventFacts event(String key, String id) {
+        EventFacts event = events.get(key);
+        if (event == null) {
+            event = new EventFacts(id);
+            events.put(key, event);
+            byId.computeIfAbsent(id, any -> new ArrayList<>(1)).add(event);
+        }
+        return event;
+    }
+
+    private static boolean namesOnlySequence(AuditRecord action) {
+        return action.originId().isEmpty() && action.origin().isPresent();
+    }
+
+    private void indexBySequence(EventFacts event) {
+        Optional<Long> sequence = event.origin().map(Origin::sequence).or(event::sequence);
+        if (sequence.isPresent()) {
+            bySequence
+                    .computeIfAbsent(sequence.get(), any -> new ArrayList<>(1))
+                    .add(event);
+        }
+    }
+
+    /** The events that have the id which an entry names, or else its sequence. */
+    private List<EventFacts> namedBy(AuditRecord action) {
+        if (action.originId().isPresent()) {
+            return byId.getOrDefault(action.originId().get(), List.of());
+        }
+        return action.origin().map(origin -> bySequence.get(origin.sequence())).orElse(List.of());
     }
 
     /** Finds the event of a copy that no table has any more. If that is in doubt, the copy stands for itself. */
@@ -74,7 +113,7 @@ final class EventGroups {
             return;
         }
         List<EventFacts> candidates =
-                events.values().stream().filter(event -> isAbout(action, event)).toList();
+                namedBy(action).stream().filter(event -> isAbout(action, event)).toList();
         EventFacts event = candidates.size() == 1
                 ? candidates.get(0)
                 : event(action.originId().filter(id -> candidates.isEmpty()).orElse(copy.toString()));
@@ -116,13 +155,13 @@ final class EventGroups {
             }
         }
         for (List<Integer> counted : indexes.values()) {
-            Iterator<EventFacts> bySequence = counted.stream()
+            Iterator<EventFacts> inOrder = counted.stream()
                     .map(sorted::get)
                     .sorted(comparing((EventFacts event) -> event.sequence().orElseThrow())
                             .reversed())
                     .toList()
                     .iterator();
-            counted.forEach(index -> sorted.set(index, bySequence.next()));
+            counted.forEach(index -> sorted.set(index, inOrder.next()));
         }
         return sorted;
     }
