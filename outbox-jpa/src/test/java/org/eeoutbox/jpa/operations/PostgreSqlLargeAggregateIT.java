@@ -58,9 +58,8 @@ class PostgreSqlLargeAggregateIT {
         List<Double> few = buffersOfDiscard(shape, analyzed, 10_000);
         List<Double> many = buffersOfDiscard(shape, analyzed, 100_000);
 
-        // The indexes are one level deeper, and fewer ids of a step share a page.
-        assertThat(many.get(0)).as("preview").isLessThan(few.get(0) * 1.6);
-        assertThat(many.get(1)).as("discard").isLessThan(few.get(1) * 1.6);
+        assertThat(many.get(0)).as("preview").isLessThan(few.get(0) * 1.3);
+        assertThat(many.get(1)).as("discard").isLessThan(few.get(1) * 1.3);
     }
 
     private List<Double> buffersOfDiscard(Shape shape, boolean analyzed, int events) throws SQLException {
@@ -113,8 +112,10 @@ class PostgreSqlLargeAggregateIT {
         tables.execute("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
                 + " VALUES ('orders', 'billing', TRUE, now()), ('orders', 'shipping', TRUE, now())");
         String rows = " FROM generate_series(1, " + events + ") n";
-        String values = "3, n, gen_random_uuid(), 'order', 'a', 'order.placed', 1, n, 'text/plain',"
-                + " CAST(repeat('x', 200) AS bytea), now() - interval '1 hour'";
+        // The ids ascend, as those of fired events do.
+        String values =
+                "3, n, CAST(lpad(to_hex(n), 32, '0') AS uuid), 'order', 'a', 'order.placed', 1, n, 'text/plain',"
+                        + " CAST(repeat('x', 200) AS bytea), now() - interval '1 hour'";
         if (shape == Shape.COPIES) {
             tables.execute("INSERT INTO outbox_event (" + COLUMNS + ", headers) SELECT 'orders@billing', " + values
                     + ", '{\"ce.id\":\"origin-' || n || '\"}'" + rows + " WHERE n % 2 = 0");
