@@ -3,10 +3,8 @@ package org.eeoutbox.jpa.inbox.transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
@@ -139,8 +137,6 @@ public final class StructuredEvent {
         String text = !json && data instanceof JsonString string ? string.getString() : data.toString();
         return JsonValue.NULL.equals(data) ? null : text.getBytes(UTF_8);
     }
-
-    
 
     private static OutboxMessageException failure(String what, Exception cause) {
         return new OutboxMessageException(

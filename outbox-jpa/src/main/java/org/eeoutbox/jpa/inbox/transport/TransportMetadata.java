@@ -1,7 +1,5 @@
 package org.eeoutbox.jpa.inbox.transport;
 
-import org.eeoutbox.internal.payload.HeapLimit;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonValue;
@@ -16,6 +14,7 @@ import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.BrokerRecord;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RecordMetadata;
+import org.eeoutbox.internal.payload.HeapLimit;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.operations.EventInfo;
@@ -65,7 +66,7 @@ final class MissedRequests {
             Map<String, String> headers = traces.followsParkedEvent(event)
                     ? ReprocessRequest.ofMissedAfterParked(id, row)
                     : ReprocessRequest.ofMissed(id, row);
-            if (Reprocess.fits(headers)) {
+            if (HeaderLength.fits(headers)) {
                 requests.add(new RequestRows.Request(id, row, headers));
                 requested.add(event);
             } else {

@@ -17,6 +17,7 @@ import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -30,6 +31,7 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.schema.AggregateClause;
+import org.eeoutbox.jpa.store.EventTable;
 import org.eeoutbox.jpa.store.History;
 import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
@@ -237,12 +239,13 @@ public final class Reprocess {
         List<Fragment> selects = new ArrayList<>();
         for (StateTable table : StateTable.LIVE) {
             int quarantined = table == StateTable.QUARANTINED ? 1 : 0;
-            selects.add(Fragment.of("SELECT " + quarantined + " AS quarantined, format FROM " + table.tableName())
+            selects.add(Fragment.of("SELECT " + quarantined + " AS quarantined, CASE WHEN " + EventTable.IS_REQUEST
+                            + " THEN 1 ELSE 0 END AS request FROM " + table.tableName())
                     .where(condition));
         }
         Sql.Mapper<String> mapper = row -> stillThere(
-                (row.getInt("format") >= ReprocessRequest.FORMAT ? "The earlier request to reprocess event " : "Event ")
-                        + id + " for the consumer '" + name + "'",
+                (row.getInt("request") == 1 ? "The earlier request to reprocess event " : "Event ") + id
+                        + " for the consumer '" + name + "'",
                 row.getInt("quarantined") == 1);
         Optional<String> obstacle = sql.first(mapper, Fragment.join(" UNION ALL ", selects));
         if (obstacle.isPresent()) {
@@ -283,15 +286,8 @@ public final class Reprocess {
                 .isPresent();
     }
 
-    static boolean fits(Map<String, String> headers) {
-        int length = headers.entrySet().stream()
-                .mapToInt(header -> header.getKey().length() + header.getValue().length())
-                .sum();
-        return length <= OutboxMessage.MAX_HEADERS;
-    }
-
     private void requireRoom(Map<String, String> headers) throws Refusal {
-        if (!fits(headers)) {
+        if (!HeaderLength.fits(headers)) {
             throw new Refusal("The headers of event " + id + " leave no room for those of a request. The limit is "
                     + OutboxMessage.MAX_HEADERS + " characters.");
         }
