@@ -43,10 +43,11 @@ enum Database {
             source.setUser(postgres.user());
             source.setPassword(postgres.password());
             JdbcResource resource = new JdbcResource(
-                    "jdbc/" + service,
-                    PGSimpleDataSource.class.getName(),
-                    Map.of("URL", source.getURL(), "user", postgres.user(), "password", postgres.password()),
-                    POOL_SIZE);
+                            "jdbc/" + service,
+                            PGSimpleDataSource.class.getName(),
+                            Map.of("URL", source.getURL(), "user", postgres.user(), "password", postgres.password()),
+                            POOL_SIZE)
+                    .validating();
             return new Running(
                     "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/" + service + " (user " + postgres.user()
                             + ")",
