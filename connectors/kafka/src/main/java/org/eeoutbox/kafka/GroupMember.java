@@ -1,5 +1,7 @@
 package org.eeoutbox.kafka;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -109,7 +111,8 @@ final class GroupMember implements ConsumerRebalanceListener, BrokerReceiver.Cli
             positions.reset(e);
         } catch (RuntimeException | OutOfMemoryError e) {
             if (MemoryFailures.isOne(e)) {
-                state.hugeRecords().pollFailed(HeapLimit.exceeded(e).getMessage());
+                state.hugeRecords()
+                        .pollFailed(requireNonNull(HeapLimit.exceeded(e).getMessage()));
             }
             throw e; // The consumer may have passed records that it has not returned.
         }

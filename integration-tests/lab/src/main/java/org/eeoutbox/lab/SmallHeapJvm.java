@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /** A program on the tests' class path that runs with a heap of 48 MB, and reports through its output. Not thread-safe. */
+@NullMarked
 public final class SmallHeapJvm implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

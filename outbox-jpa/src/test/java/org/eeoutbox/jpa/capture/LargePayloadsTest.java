@@ -29,6 +29,7 @@ class LargePayloadsTest {
     private final JsonbPayloadSerializer jsonb = new JsonbPayloadSerializer();
 
     @Outboxed(aggregate = "scan", type = "scanned")
+    @SuppressWarnings("ArrayRecordComponent") // The array is the subject.
     public record Scanned(@AggregateId String id, byte[] image) {}
 
     @Outboxed(aggregate = "letter", type = "sealed")
@@ -45,6 +46,7 @@ class LargePayloadsTest {
     }
 
     @Test
+    @SuppressWarnings("JavaUtilDate") // The class is the subject.
     void datesFitOnceTheirZonesAreRemoved() {
         Planned event = new Planned("1", Collections.nCopies(430, new Date(0)));
 
