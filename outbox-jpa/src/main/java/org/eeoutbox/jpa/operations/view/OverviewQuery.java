@@ -105,13 +105,15 @@ public record OverviewQuery(
                 now,
                 rows,
                 reports.summaries(),
-                reports.keptWhileDown().stream().map(OverviewQuery::whyKept).toList());
+                reports.keptWhileDown().stream().map(this::whyKept).toList());
     }
 
-    private static String whyKept(ConsumerReport last) {
+    private String whyKept(ConsumerReport last) {
+        boolean mayBeRetired =
+                reports.latest(last.ownChannel()).orElseThrow().node().mayBeRetired(now);
         return "The consumer '" + last.consumer() + "' of the channel '" + last.channel()
                 + "' has run beside nodes without it, so it may belong to another application. Its events are parked"
-                + " until it returns, or until you forget it.";
+                + " until it returns" + (mayBeRetired ? ", or until you forget it." : ".");
     }
 
     private StatusRow.Index index(Set<String> names, Map<String, Registration> registered) throws SQLException {

@@ -147,7 +147,10 @@ record StatusAdvice(
         ReportedNode last = requireNonNull(row.reported().missing()).node();
         if (last.stopped()) {
             return "No node runs this consumer: the last one, " + last.report().name() + ", stopped "
-                    + sinceReport(last) + " ago. Start its application, or forget a removed consumer.";
+                    + sinceReport(last) + " ago. Start its application, "
+                    + (last.mayBeRetired(row.own().now())
+                            ? "or forget a removed consumer."
+                            : "unless it is being redeployed.");
         }
         return "Its last node, " + last.report().name() + ", has been silent for " + sinceReport(last)
                 + (last.mayBeRetired(row.own().now())

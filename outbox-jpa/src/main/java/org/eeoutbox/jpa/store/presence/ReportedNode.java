@@ -13,9 +13,9 @@ public record ReportedNode(NodeReport report, Instant startedAt, Instant seenAt,
         return !stopped && Liveness.nodeRuns(seenAt, now);
     }
 
-    /** Whether it has stopped, or has been silent for longer than a restart or a passing fault takes. */
+    /** Whether it has been stopped or silent for longer than a redeployment or a passing fault takes. */
     public boolean mayBeRetired(Instant now) {
-        return stopped || !Liveness.consumerRuns(seenAt, now);
+        return !Liveness.consumerRuns(seenAt, now);
     }
 
     /** Where the node publishes one of its channels. */

@@ -56,6 +56,11 @@ final class BrokerIncidents {
         rig.stop(service);
     }
 
+    void retireTheService() throws SQLException {
+        stopTheService();
+        rig.keepStoppedFor(31);
+    }
+
     void killTheService() throws SQLException {
         stopTheService();
         rig.database.execute(

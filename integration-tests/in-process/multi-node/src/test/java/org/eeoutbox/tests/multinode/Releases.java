@@ -249,6 +249,12 @@ abstract class Releases {
         release.application().close();
     }
 
+    /** Lets time pass for the nodes that have stopped, by moving their last reports back. */
+    void keepStoppedFor(int minutes) throws SQLException {
+        database.execute(
+                "UPDATE outbox_report SET seen_at = seen_at - INTERVAL '" + minutes + "' MINUTE WHERE stopped = TRUE");
+    }
+
     /** The current time in SQL. MySQL's CURRENT_TIMESTAMP is in the session's zone, whereas the tables hold UTC. */
     String now() {
         return database.schema.text("CURRENT_TIMESTAMP");

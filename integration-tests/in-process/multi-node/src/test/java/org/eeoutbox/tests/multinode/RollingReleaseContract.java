@@ -230,6 +230,8 @@ abstract class RollingReleaseContract extends RollingReleases {
         deliverOn(web);
         assertThat(unpublished()).containsOnly("orders@mailer");
 
+        assertThat(row("orders@mailer").suggestions()).isEmpty();
+        keepStoppedFor(31);
         paste(row("orders@mailer").suggestions().get(0).command().replace(" --dry-run", ""));
         web.check();
         deliverOn(web);

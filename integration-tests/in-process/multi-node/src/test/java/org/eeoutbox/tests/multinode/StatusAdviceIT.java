@@ -144,7 +144,7 @@ class StatusAdviceIT extends Releases {
                 incident(
                         Cause.NOT_RUNNING,
                         BILLING,
-                        broker::stopTheService,
+                        broker::retireTheService,
                         "or forget a removed consumer",
                         () -> paste(shown.suggestions().get(0).command().replace(" --dry-run", ""))),
                 incident(

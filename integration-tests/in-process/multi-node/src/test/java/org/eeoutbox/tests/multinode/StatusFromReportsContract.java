@@ -144,6 +144,24 @@ abstract class StatusFromReportsContract extends Releases {
     }
 
     @Test
+    void aStoppedConsumerGetsNoForgetOrDiscardWhileItMayBeRedeployed() throws SQLException {
+        stop(reporting(Placed.class, Billing.class));
+        assertThat(row(BILLING).suggestions()).isEmpty();
+
+        keepStoppedFor(29);
+        assertThat(row(BILLING).cause()).isEqualTo("not-running");
+        assertThat(row(BILLING).status().reason())
+                .contains("Start its application")
+                .doesNotContain("forget");
+        assertThat(row(BILLING).suggestions()).isEmpty();
+
+        keepStoppedFor(2);
+        assertThat(row(BILLING).status().reason()).contains("forget");
+        assertThat(row(BILLING).suggestions().get(0).command())
+                .startsWith("outboxctl forget orders --consumer billing");
+    }
+
+    @Test
     void aBrokerThatRefusesEverySendIsNamedUntilItAcceptsOne() throws SQLException {
         Release release = reporting(Placed.class, Billing.class);
         release.node().refusal = new ConnectException("Connection refused.");

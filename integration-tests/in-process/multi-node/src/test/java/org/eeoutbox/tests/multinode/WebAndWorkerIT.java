@@ -108,7 +108,10 @@ class WebAndWorkerIT extends RollingReleases {
         assertThat(paste("outboxctl status --output json")).contains("\"notices\":[]");
         stop(returned);
         assertThat(paste("outboxctl status"))
-                .contains("'mailer' of the channel 'orders' has run beside nodes without it");
+                .contains("'mailer' of the channel 'orders' has run beside nodes without it")
+                .doesNotContain("forget", "discard");
+        keepStoppedFor(31);
+        assertThat(overview().notices()).singleElement().asString().endsWith("or until you forget it.");
         paste(row("orders@mailer").suggestions().get(0).command().replace(" --dry-run", ""));
         deliverOn(restarted);
         assertSteps("ledger", 1, 3);
