@@ -15,7 +15,9 @@ import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.Schema;
+import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.backlog.JdbcBacklog;
+import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxInspection;
@@ -102,8 +104,24 @@ public final class OperationsDatabase {
         if (channels.isEmpty()) {
             return new Page<>(List.of(), Optional.empty());
         }
-        return new EventQuery(waiting, EventQuery.of(waiting).condition().and(Fragment.in("e.channel", channels)))
-                .and("e.attempts >= ?", RepeatedFailures.ATTEMPTS)
+        return firstPage(
+                waiting, Fragment.in("e.channel", channels).and("e.attempts >= ?", RepeatedFailures.ATTEMPTS), limit);
+    }
+
+    /**
+     * Lists the first events that wait after a failure, but have too few attempts for {@link #failingEvents}. An open circuit
+     * breaker keeps them below that number for as long as it lasts.
+     */
+    public Page<ListedEvent> otherFailedEvents(EventCriteria waiting, int limit) {
+        Fragment failed = Fragment.in("e.channel", channels())
+                .and("e.shard > ? AND e.error_kind IS NOT NULL", ScheduledEvents.SHARD)
+                .and("e.attempts < ?", RepeatedFailures.ATTEMPTS)
+                .and("(e.attempts > 0 OR e." + Waiting.FAILED_WITHOUT_ATTEMPT + ")");
+        return firstPage(waiting, failed, limit);
+    }
+
+    private Page<ListedEvent> firstPage(EventCriteria criteria, Fragment condition, int limit) {
+        return new EventQuery(criteria, EventQuery.of(criteria).condition().and(condition))
                 .page(
                         operator("", false, Optional.empty()),
                         new Paging(limit, OutboxInspection.MAX_PAGE),

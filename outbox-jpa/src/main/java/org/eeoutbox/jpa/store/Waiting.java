@@ -24,5 +24,8 @@ public final class Waiting {
     /** A consumer is processing it. It becomes due only if that node stops renewing its time. */
     public static final String RUNNING = "running";
 
+    /** The SQL condition for the failures that use no attempt, but whose retries wait for the consumer's circuit breaker. */
+    public static final String FAILED_WITHOUT_ATTEMPT = "error_kind IN ('circuit-open', 'first-call-failed')";
+
     private Waiting() {}
 }

@@ -1,7 +1,11 @@
 package org.eeoutbox.cli;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.eeoutbox.internal.consumer.RepeatedFailures;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.OutboxOperations;
@@ -52,29 +56,43 @@ final class FindCommand extends DatabaseCommand {
 
     @Override
     int run(OutboxOperations operations, Report report) {
-        report.page(Names.of(state), inspection().events(criteria.in(state), limit, Optional.ofNullable(after)));
+        Page<ListedEvent> page = inspection().events(criteria.in(state), limit, Optional.ofNullable(after));
+        report.page(Names.of(state), page);
         if (state == EventState.QUARANTINED && after == null && !isJson()) {
-            nameFailingEvents();
+            nameFailedEvents(page.items().isEmpty());
         }
         return 0;
     }
 
-    /** A poison event may be retried for a day before the quarantine lists it. */
-    private void nameFailingEvents() {
-        Page<ListedEvent> failing = database().failingEvents(criteria.in(EventState.WAITING), MAX_HINTS);
-        for (ListedEvent event : failing.items()) {
-            String where = event.consumer()
-                    .map(name -> "in the consumer '" + name + "'")
-                    .orElse("on the channel '" + event.channel() + "'");
-            // Another producer's id may be any text, which is not safe to paste into a shell.
-            UUID id = Outboxctl.uuid(event.eventId()).orElse(event.stored().id());
-            tell(Texts.lines("outboxctl: an event keeps failing " + where + ", and is still retried after "
-                    + event.stored().failure().orElseThrow().attempts() + " attempts. See 'outboxctl show " + id
-                    + tableOptions()
-                    + "'."));
+    /**
+     * A poison event may be retried for a day before the quarantine lists it. An empty list would suggest that nothing has
+     * failed, so it is followed by the events with only a few attempts too.
+     */
+    private void nameFailedEvents(boolean nothingListed) {
+        EventCriteria waiting = criteria.in(EventState.WAITING);
+        List<Page<ListedEvent>> pages = new ArrayList<>(List.of(database().failingEvents(waiting, MAX_HINTS)));
+        if (nothingListed) {
+            pages.add(database().otherFailedEvents(waiting, MAX_HINTS));
         }
-        if (failing.next().isPresent()) {
-            tell("outboxctl: more events keep failing. List them with --state waiting.");
+        List<ListedEvent> failed =
+                pages.stream().flatMap(page -> page.items().stream()).toList();
+        failed.stream().limit(MAX_HINTS).forEach(this::name);
+        if (failed.size() > MAX_HINTS
+                || pages.stream().anyMatch(page -> page.next().isPresent())) {
+            tell("outboxctl: more events have failed. List them with --state waiting.");
         }
+    }
+
+    private void name(ListedEvent event) {
+        String where = event.consumer()
+                .map(name -> "in the consumer '" + name + "'")
+                .orElse("on the channel '" + event.channel() + "'");
+        int attempts = event.stored().failure().orElseThrow().attempts();
+        String what = attempts < RepeatedFailures.ATTEMPTS
+                ? "has failed " + where + ", and waits for a retry"
+                : "keeps failing " + where + ", and is still retried after " + attempts + " attempts";
+        // Another producer's id may be any text, which is not safe to paste into a shell.
+        UUID id = Outboxctl.uuid(event.eventId()).orElse(event.stored().id());
+        tell(Texts.lines("outboxctl: an event " + what + ". See 'outboxctl show " + id + tableOptions() + "'."));
     }
 }

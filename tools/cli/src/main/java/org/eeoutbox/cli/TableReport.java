@@ -22,8 +22,10 @@ final class TableReport implements Report {
 
     private static final int LONGEST_CELL = 60;
     private static final int LONGEST_ID = 255;
-    // A consumer's error begins with its method and the exception's class. As the last column, it shifts no other.
-    private static final int LONGEST_ERROR = 200;
+    // The qualified names of the method, the exception and the event's class can take 250 characters before an error
+    // gives
+    // its cause. As the last column, it shifts no other.
+    private static final int LONGEST_ERROR = 600;
 
     private static final List<String> HEADER = List.of(
             "ID", "CHANNEL", "CONSUMER", "AGGREGATE", "SEQUENCE", "TYPE", "SINCE", "WAITING", "ATTEMPTS", "ERROR");

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.internal.payload.ValueMismatchException;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operators name events by their own IDs and failures by their consumers. Order 42 has 2,000 events, and shipping fails on the 701st. */
 @Tag("smoke")
@@ -92,6 +95,40 @@ class ByConsumerTest {
 
         sql.update(fail, "running", 5, 20);
         assertThat(run("find").err()).hasLineCount(6).contains("--state waiting");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Broken, 1", "Broken, 4", "circuit-open, 0", "first-call-failed, 0"})
+    void withoutQuarantinedEventsPlainFindNamesEachFailure(String kind, int attempts) throws SQLException {
+        sql.update("DELETE FROM outbox_quarantine");
+        String fail = "UPDATE outbox_waiting SET reason = 'retry', attempts = ?, available_at = NOW(), error_kind = ?,"
+                + " error = 'No address' WHERE sequence BETWEEN ? AND ?";
+        sql.update(fail, 0, "retry-after", 2, 3);
+        assertThat(run("find").err()).isEmpty();
+
+        sql.update(fail, attempts, kind, 4, 8);
+        assertThat(run("find").err())
+                .hasLineCount(5)
+                .startsWith("outboxctl: an event has failed in the consumer 'shipping', and waits for a retry."
+                        + " See 'outboxctl show 00000000-0000-0001-0000-000000000704'.");
+        assertThat(run("find --consumer billing").err()).isEmpty();
+
+        sql.update(fail, 5, "Broken", 20, 20);
+        assertThat(run("find").err())
+                .hasLineCount(6)
+                .containsSubsequence("keeps failing", "000000000720", "has failed", "--state waiting");
+    }
+
+    @Test
+    void aListedErrorNamesThePropertyThatDoesNotFit() throws SQLException {
+        Exception mismatch = new ValueMismatchException(ByConsumerTest.class, "shippingAddress.zipCode", int.class);
+        sql.update(
+                "UPDATE outbox_quarantine SET error_kind = ?, error = ?",
+                mismatch.getClass().getSimpleName(),
+                "com.example.shop.shipping.ShippingLabels.onOrderPlaced: " + mismatch);
+
+        assertThat(run("find").out())
+                .contains("its 'shippingAddress.zipCode' holds a value that does not fit the type int");
     }
 
     @Test

@@ -15,15 +15,12 @@ import org.eeoutbox.spi.ShardId;
 /** Prepares waiting rows so that the retries which an operator has asked for are the next of their shard. Needs the shard's lock. */
 final class OperatorRetry {
 
-    /** The failures that use no attempt, but whose retries wait for the consumer's circuit breaker. */
-    private static final String FAILED_WITHOUT_ATTEMPT = "error_kind IN ('circuit-open', 'first-call-failed')";
-
     private OperatorRetry() {}
 
     /** Gives events all their attempts again. The next call of each then counts as a first call, which no circuit breaker delays. */
     static void resetAttempts(Sql sql, List<UUID> ids) throws SQLException {
         sql.update(Fragment.of("UPDATE outbox_waiting SET attempts = 0, error_kind = CASE WHEN "
-                        + FAILED_WITHOUT_ATTEMPT + " THEN 'retried' ELSE error_kind END")
+                        + Waiting.FAILED_WITHOUT_ATTEMPT + " THEN 'retried' ELSE error_kind END")
                 .where(Fragment.in("id", ids)));
     }
 
@@ -48,7 +45,7 @@ final class OperatorRetry {
     static void putFirst(Sql sql, ShardId shard, List<UUID> ids) throws SQLException {
         Optional<Instant> first = sql.first(
                 row -> requireNonNull(sql.instant(row, "available_at")).minusMillis(row.getInt("failed")),
-                "SELECT available_at, CASE WHEN attempts > 0 OR " + FAILED_WITHOUT_ATTEMPT
+                "SELECT available_at, CASE WHEN attempts > 0 OR " + Waiting.FAILED_WITHOUT_ATTEMPT
                         + " THEN 1 ELSE 0 END AS failed"
                         + " FROM outbox_waiting WHERE channel = ? AND shard = ? AND available_at <= CURRENT_TIMESTAMP"
                         + " ORDER BY channel, shard, available_at, position"

@@ -3,12 +3,17 @@ package org.eeoutbox.tests.multinode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eeoutbox.AggregateId;
+import org.eeoutbox.Idempotent;
+import org.eeoutbox.Outboxed;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Postgres;
 import org.junit.jupiter.api.AfterEach;
@@ -85,6 +90,37 @@ class DayOfAttemptsIT extends Releases {
                 .contains("billing 43 1", "billing 42 2")
                 .hasSize(action.equals("repair") ? 3 : 2);
         Deployed.eventually(() -> failingEvents(shop) == 0);
+    }
+
+    @Test
+    void plainFindLeadsToFiveFirstFailuresAndNotToTheirSuccessors() throws Exception {
+        settings.put("outbox.attempts.min-delay", "1h");
+        Release shop = deploy(Shop.Placed.class, Settled.class, FailingBilling.class, PaymentLedger.class);
+        for (int order = 0; order < 5; order++) {
+            shop.fire(List.of(new Shop.Placed("o" + order, -1), new Settled("o" + order)));
+        }
+        awaitIdle();
+        assertThat(row("orders@billing").status().waiting().value()).isEqualTo(10);
+
+        String found = paste("outboxctl find");
+
+        assertThat(found)
+                .contains(
+                        database.strings("SELECT id FROM outbox_published WHERE channel = 'orders' AND sequence = 1"));
+        assertThat(found.lines().filter(line -> line.contains("outboxctl show")))
+                .hasSize(5);
+    }
+
+    @Outboxed(aggregate = "order", type = "order.settled", channel = "orders")
+    public record Settled(@AggregateId String order) {}
+
+    @ApplicationScoped
+    static class PaymentLedger {
+        @Incoming("orders")
+        @Idempotent("ledger")
+        void on(Settled event) {
+            Shop.effect("ledger " + event.order());
+        }
     }
 
     @Test
