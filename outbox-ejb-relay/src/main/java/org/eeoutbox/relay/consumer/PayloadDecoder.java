@@ -30,6 +30,7 @@ import org.eeoutbox.internal.payload.ValueShape;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ChannelDeserializer.Deserialized;
 import org.eeoutbox.relay.consumer.EventSelector.Choice;
+import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.PayloadDeserializer;
 import org.eeoutbox.spi.PayloadFormat;
@@ -238,9 +239,29 @@ final class PayloadDecoder {
                 throw new OutboxPayloadException(
                         mismatch(event, version) + ". Add an Upcaster bean from version " + from + ".");
             }
-            json = requireNonNull(upcaster.upcast(json), "An Upcaster returned null");
+            json = apply(upcaster, json);
         }
         return json.toString().getBytes(UTF_8);
+    }
+
+    /** Does not wrap a failure, since its class decides whether and when the event is retried. */
+    private static JsonObject apply(Upcaster upcaster, JsonObject json) {
+        try {
+            return requireNonNull(upcaster.upcast(json), "An Upcaster returned null");
+        } catch (RuntimeException | Error e) {
+            FailureText.blame(e, nameOf(upcaster));
+            throw e;
+        }
+    }
+
+    private static String nameOf(Upcaster upcaster) {
+        Class<?> type = upcaster.getClass();
+        while (type.isSynthetic()) {
+            type = type.getSuperclass();
+        }
+        // The container's proxy for a producer's result extends no class of the application.
+        return "the Upcaster " + (type == Object.class ? "" : type.getName() + " ") + "from version "
+                + upcaster.fromVersion() + " of '" + upcaster.type() + "'";
     }
 
     private static void requireNotNewer(EventMetadata event, int version) {

@@ -2,6 +2,7 @@ package org.eeoutbox.relay.engine;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.report.FailureSummary;
@@ -28,18 +29,41 @@ public final class FailureText {
         }
     }
 
+    /** Names the application's code that has thrown the failure which has suppressed it. It never quotes a payload. */
+    static final class Thrower extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private Thrower(String code) {
+            super("thrown by " + code, null, false, false);
+        }
+    }
+
+    /** Records that a failure comes from other code than the consumer, with whose name its error begins. */
+    public static void blame(Throwable failure, String code) {
+        // An application may throw one instance again and again.
+        if (suppressedMessage(failure, Thrower.class).isEmpty()) {
+            failure.addSuppressed(new Thrower(code));
+        }
+    }
+
     /** The {@link Hint} of a failure, if it has one. */
     public static Optional<String> hintOf(Throwable failure) {
+        return suppressedMessage(failure, Hint.class);
+    }
+
+    private static Optional<String> suppressedMessage(Throwable failure, Class<? extends Exception> type) {
         return Stream.of(failure.getSuppressed())
-                .filter(Hint.class::isInstance)
+                .filter(type::isInstance)
                 .findFirst()
                 .map(Throwable::getMessage);
     }
 
-    /** The failure and its root cause, with their messages, and then its hint. */
+    /** The failure and its root cause, with their messages, and then its thrower and its hint. */
     public static String withRootCause(Throwable failure) {
         return outerAndRoot(failure)
-                + hintOf(failure).map(hint -> " [" + hint + "]").orElse("");
+                + Stream.concat(suppressedMessage(failure, Thrower.class).stream(), hintOf(failure).stream())
+                        .map(note -> " [" + note + "]")
+                        .collect(Collectors.joining());
     }
 
     /** Like {@link #withRootCause}, and then the SQL state of a database's error, which the status reads. Do not reword that. */

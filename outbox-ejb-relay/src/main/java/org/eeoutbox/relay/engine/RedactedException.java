@@ -44,7 +44,7 @@ public final class RedactedException extends Exception {
             }
             for (Throwable suppressed : failure.getSuppressed()) {
                 if (seen.size() < MAX_EXCEPTIONS) {
-                    copy.addSuppressed(copy(suppressed, seen));
+                    copy.addSuppressed(suppressed instanceof FailureText.Thrower ? suppressed : copy(suppressed, seen));
                 }
             }
         }

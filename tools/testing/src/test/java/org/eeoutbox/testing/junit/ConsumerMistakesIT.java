@@ -30,6 +30,7 @@ import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
 import org.eeoutbox.relay.delivery.manual.ManualDelivery;
+import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.eeoutbox.spi.FailureClassifier.Trouble;
@@ -180,6 +181,29 @@ class ConsumerMistakesIT {
         Consumers kit = new Consumers(registry, () -> null, /* parks= */ false);
         kit.fromBroker("orders", encrypted("old", "1"));
         assertThatThrownBy(kit.failures()::report).hasCauseInstanceOf(OutboxPayloadException.class);
+    }
+
+    @Test
+    void theErrorOfAFailingUpcasterNamesItAndKeepsItsClass() throws Exception {
+        ConsumerRegistry registry = start(Leaking.class, Map.of());
+        Envelope clear = new Envelope(
+                EventMetadata.of(Map.of("id", "1", "type", "paid", "schemaversion", "1"), Map.of()),
+                "{}".getBytes(StandardCharsets.UTF_8));
+
+        for (Envelope event : List.of(clear, encrypted("old", "1"))) {
+            Throwable failure = deliver(registry, "orders", event).orElseThrow();
+
+            assertThat(FailureText.withRootCause(failure))
+                    .endsWith("[thrown by the Upcaster " + Leaking.class.getName() + " from version 1 of 'paid']")
+                    .doesNotContain("s3cret");
+            assertThat(FailureText.classes(failure)).isEqualTo("OutboxPayloadException");
+            assertThat(FailureText.hintOf(failure))
+                    .as("which would be logged as a slow call")
+                    .isEmpty();
+        }
+        assertThat(FailureText.withRootCause(
+                        deliver(registry, "orders", encrypted("invalid", "2")).orElseThrow()))
+                .doesNotContain("Upcaster");
     }
 
     @Test
