@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.spi.Backlog.Standing;
 import org.jspecify.annotations.NullMarked;
@@ -16,11 +17,15 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param local whether an application's channel has no broker
  * @param backlog a channel's last reading, whether or not its events are moving
+ * @param readingAge the time since that reading
  * @param isolation whether this node calls the consumer of a channel of parked events as usual
  */
 @NullMarked
 public record BacklogDetails(
-        Predicate<String> local, Function<String, Optional<Standing>> backlog, Function<String, Isolation> isolation) {
+        Predicate<String> local,
+        Function<String, Optional<Standing>> backlog,
+        Supplier<Duration> readingAge,
+        Function<String, Isolation> isolation) {
 
     /** How a node keeps a sick consumer apart, for any tenant. */
     public enum Isolation {
@@ -33,6 +38,15 @@ public record BacklogDetails(
 
     /** Healthy traffic has a few events in flight at any time, and those are no backlog. */
     private static final Duration NOTICEABLE = Duration.ofSeconds(10);
+
+    /** The tables are read this often while somebody asks. */
+    private static final Duration FRESH = Duration.ofSeconds(10);
+
+    /** Adds its age to a fact from the tables, if that is not fresh. A check never waits for a new reading. */
+    String dated(String fact) {
+        Duration age = readingAge.get();
+        return age.compareTo(FRESH) <= 0 ? fact : fact + " (as of " + age.toSeconds() + " s ago)";
+    }
 
     static boolean isParking(String channel) {
         return ParkingChannel.parse(channel).isPresent();
@@ -65,12 +79,12 @@ public record BacklogDetails(
         if (parked != null) {
             backlog.apply(channel)
                     .filter(own -> own.blocked() + own.quarantined() > 0)
-                    .ifPresent(own ->
-                            parts.add(own.waiting() + " parked events waiting, " + own.quarantined() + " quarantined"));
+                    .ifPresent(own -> parts.add(
+                            dated(own.waiting() + " parked events waiting, " + own.quarantined() + " quarantined")));
             String subject = "its channel '" + parked.channel() + "' is ";
             List<String> ofSource = delays(parked.channel(), states);
             if (backlog.apply(parked.channel()).filter(Standing::paused).isPresent()) {
-                parts.add(subject + "paused");
+                parts.add(dated(subject + "paused"));
             } else if (!ofSource.isEmpty()) {
                 parts.add(subject + "behind: " + String.join(", ", ofSource));
             }
@@ -84,8 +98,8 @@ public record BacklogDetails(
         if (standing != null) {
             standing.oldestAge()
                     .filter(age -> age.compareTo(NOTICEABLE) >= 0)
-                    .ifPresent(age ->
-                            parts.add(standing.pending() + " events pending for up to " + age.toSeconds() + " s"));
+                    .ifPresent(age -> parts.add(
+                            dated(standing.pending() + " events pending for up to " + age.toSeconds() + " s")));
         }
         if (isLocal(channel)) {
             states.silence(channel)

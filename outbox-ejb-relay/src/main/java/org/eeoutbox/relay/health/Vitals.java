@@ -172,7 +172,7 @@ public final class Vitals {
         for (String channel : states.channels()) {
             Optional<Standing> standing = backlog.apply(channel);
             if (standing.filter(Standing::paused).isPresent()) {
-                data.put(channel, "paused by an operator");
+                data.put(channel, details.dated("paused by an operator"));
                 continue;
             }
             Optional<String> trouble = trouble(channel, standing);
@@ -206,7 +206,7 @@ public final class Vitals {
         String cause = BacklogDetails.isParking(channel) ? "without using attempts" : "at its consumer's request";
         return standing.retryAfterAge()
                 .filter(this::exceedsMaxAge)
-                .map(age -> "an event has waited " + age.toSeconds() + " s " + cause);
+                .map(age -> details.dated("an event has waited " + age.toSeconds() + " s " + cause));
     }
 
     private boolean exceedsMaxAge(Duration age) {
@@ -216,6 +216,6 @@ public final class Vitals {
     private Optional<String> tooOld(Standing standing) {
         return standing.oldestAge()
                 .filter(this::exceedsMaxAge)
-                .map(age -> "oldest event has waited " + age.toSeconds() + " s");
+                .map(age -> details.dated("oldest event has waited " + age.toSeconds() + " s"));
     }
 }

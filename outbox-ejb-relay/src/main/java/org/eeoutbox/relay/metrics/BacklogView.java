@@ -110,6 +110,12 @@ public final class BacklogView {
                         now.retryAfterAge()));
     }
 
+    /** The time since the last reading; zero if there is none. */
+    public Duration readingAge() {
+        Sight last = sight;
+        return last.now().isEmpty() ? Duration.ZERO : Duration.ofNanos(clock.getAsLong() - last.at());
+    }
+
     /** Whether {@link #look} would read the tables now. Not to be called while it does. */
     public boolean isDue() {
         long now = clock.getAsLong();

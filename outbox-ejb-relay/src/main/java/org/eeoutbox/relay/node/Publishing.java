@@ -70,7 +70,8 @@ final class Publishing {
                 channel -> plan.bound(channel).map(BoundChannel::probe).orElse(true),
                 settings.heartbeat(),
                 host::isSuspended);
-        var details = new BacklogDetails(plan::isLocal, figures.backlog()::of, this::isolation);
+        var details = new BacklogDetails(
+                plan::isLocal, figures.backlog()::of, figures.backlog()::readingAge, this::isolation);
         vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, details, surroundings);
         vitals.include(channel -> stores.trouble(channel).or(() -> warning(channel)));
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);

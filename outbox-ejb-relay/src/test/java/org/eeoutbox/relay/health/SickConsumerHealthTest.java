@@ -36,7 +36,10 @@ class SickConsumerHealthTest {
             states,
             this::standing,
             new BacklogDetails(
-                    "orders"::equals, this::standing, channel -> isolated.getOrDefault(channel, Isolation.NONE)),
+                    "orders"::equals,
+                    this::standing,
+                    () -> Duration.ZERO,
+                    channel -> isolated.getOrDefault(channel, Isolation.NONE)),
             new Vitals.Surroundings(now::get, Thread::new, channel -> true, Duration.ofSeconds(1), () -> false));
 
     private Optional<Standing> standing(String channel) {

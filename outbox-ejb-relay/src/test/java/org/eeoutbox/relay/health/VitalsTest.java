@@ -53,7 +53,10 @@ class VitalsTest {
                 states,
                 channel -> Optional.of(standing),
                 new BacklogDetails(
-                        channel -> false, channel -> Optional.of(standing), channel -> BacklogDetails.Isolation.NONE),
+                        channel -> false,
+                        channel -> Optional.of(standing),
+                        () -> Duration.ZERO,
+                        channel -> BacklogDetails.Isolation.NONE),
                 new Vitals.Surroundings(
                         now::get, work -> probing = new Thread(work), probe, Duration.ofSeconds(1), () -> suspended));
     }
