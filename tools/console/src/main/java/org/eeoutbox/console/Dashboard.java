@@ -19,6 +19,7 @@ import org.eeoutbox.internal.operations.ChannelCounts;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.relay.SlowCall;
+import org.eeoutbox.internal.relay.StalledConsumer;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerPause;
@@ -30,6 +31,7 @@ import org.eeoutbox.operations.Count;
  * @param troubled the number of channels and consumers that need attention
  * @param slowCalls the longest of each consumer on this node
  * @param destinations where the nodes publish each channel, such as {@code jms:orders}
+ * @param stalledAt the events at which this node's consumers are stalled
  */
 record Dashboard(
         List<Group> groups,
@@ -37,7 +39,8 @@ record Dashboard(
         int troubled,
         List<ConsumerPause> pauses,
         List<SlowCall> slowCalls,
-        Map<String, String> destinations) {
+        Map<String, String> destinations,
+        StalledEvents stalledAt) {
 
     /** From this age on, a status describes its backlog. */
     private static final Duration BACKLOG_AGE = Duration.ofSeconds(10);
@@ -162,7 +165,12 @@ record Dashboard(
                 troubled.size(),
                 overview.pausedConsumers(),
                 longestOfEachConsumer(overview.slowCalls()),
-                destinations(overview));
+                destinations(overview),
+                new StalledEvents(overview.stalledConsumers()));
+    }
+
+    Dashboard withStalls(List<StalledConsumer> stalls) {
+        return new Dashboard(groups, quarantined, troubled, pauses, slowCalls, destinations, new StalledEvents(stalls));
     }
 
     /** The running nodes are listed first. */

@@ -31,7 +31,8 @@ final class DashboardCache {
     Optional<Dashboard> get(String store, Backend backend) {
         Entry entry = entries.get(store);
         if (entry != null && nanoClock.getAsLong() - entry.readAt < MAX_AGE.toNanos()) {
-            return Optional.of(entry.dashboard);
+            // An event's page shows its stall, which is known without a query and so need not be out of date.
+            return Optional.of(entry.dashboard.withStalls(backend.relay.stalledConsumers()));
         }
         try {
             return Optional.of(put(store, new Queries(backend).overview()));

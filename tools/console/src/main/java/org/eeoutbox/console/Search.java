@@ -12,15 +12,25 @@ import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventView;
 import org.eeoutbox.operations.SearchResult;
 
-/** What the search box has found in one store. Any text is a valid search. */
-record Search(List<AggregateRef> aggregates, List<EventView> events, List<String> notes) {
+/**
+ * What the search box has found in one store. Any text is a valid search.
+ *
+ * @param stalled whether this node's consumers are stalled at an event with that ID, which the tables may not have
+ */
+record Search(List<AggregateRef> aggregates, List<EventView> events, List<String> notes, boolean stalled) {
+
+    Search(List<AggregateRef> aggregates, List<EventView> events, List<String> notes) {
+        this(aggregates, events, notes, /* stalled= */ false);
+    }
 
     static Search run(Backend store, Parameters in) {
         String text = in.optional("id").orElse("");
         Optional<String> tenant = in.optional("tenant");
         SearchResult found = store.inspection.search(
                 text.isBlank() ? text : in.uuid().map(UUID::toString).orElse(text), tenant);
-        Search exact = new Search(found.aggregates(), found.events(), found.notes());
+        boolean stalled = store.relay.stalledConsumers().stream()
+                .anyMatch(stall -> stall.eventId().equals(Optional.of(text)));
+        Search exact = new Search(found.aggregates(), found.events(), found.notes(), stalled);
         if (!exact.isEmpty() || text.isBlank()) {
             return exact;
         }
@@ -49,11 +59,13 @@ record Search(List<AggregateRef> aggregates, List<EventView> events, List<String
     }
 
     boolean isEmpty() {
-        return aggregates.isEmpty() && events.isEmpty();
+        return aggregates.isEmpty() && events.isEmpty() && !stalled;
     }
 
     Optional<AggregateRef> onlyAggregate() {
-        return aggregates.size() == 1 && events.isEmpty() ? Optional.of(aggregates.get(0)) : Optional.empty();
+        return aggregates.size() == 1 && events.isEmpty() && !stalled
+                ? Optional.of(aggregates.get(0))
+                : Optional.empty();
     }
 
     /** Empty also for an event that has no row here, and so no page of its own. */

@@ -102,6 +102,44 @@ class ConsumerPagesTest extends EmbeddedConsole {
         assertThat(page.html().select("x-text")).isEmpty();
     }
 
+    /** Only the first of these events is in this database. The last one's ID is also an aggregate's. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"00000000-0000-0001-0000-000000000001", "019aa000-0000-7000-8000-000000000001", Tables.MARKUP})
+    void theOverviewLeadsToTheEventAtWhichAConsumerIsStalled(String id) {
+        TABLES.sql("DELETE FROM outbox_inbox");
+        String reason = "An event has failed 7 times (TaxException in the consumer '" + Tables.MARKUP + "').";
+        stall(new StalledConsumer("payments", reason, Optional.of(id), Optional.of(Duration.ofMinutes(3))));
+
+        Reply page = VIEWER.get(
+                VIEWER.get("").html().expectFirst("#notices a:has(code)").absUrl("href"));
+
+        assertThat(page.text())
+                .contains("payments are stalled at this event on this node, for 3 min so far. " + reason)
+                .doesNotContain("no record of a consumer", "Nothing has the ID");
+        assertThat(page.html().select("x-text")).isEmpty();
+    }
+
+    @Test
+    void aStallIsShownOnlyWithItsEventAndWhileItLasts() {
+        TABLES.sql("DELETE FROM outbox_inbox");
+        String event = "event?id=" + Tables.PUBLISHED;
+        assertThat(VIEWER.get(event).text()).contains("no record of a consumer");
+
+        stall(new StalledConsumer("payments", "It fails.", Optional.of(Tables.PUBLISHED.toString()), Optional.empty()));
+        Reply page = VIEWER.get(event);
+        assertThat(page.text()).contains("It fails.").doesNotContain("no record of a consumer");
+        assertThat(VIEWER.get(page.html()
+                                .expectFirst("main a[href*=/aggregate?]")
+                                .absUrl("href"))
+                        .text())
+                .containsOnlyOnce("It fails.");
+        assertThat(VIEWER.get("event?id=" + Tables.POISON).text()).doesNotContain("It fails.");
+
+        stall();
+        assertThat(VIEWER.get(event).text()).contains("no record of a consumer").doesNotContain("It fails.");
+    }
+
     @Test
     void aRecordWithoutAContentTypeIsEditedAsTextAndHeadersEndUpAsShown() {
         TABLES.park(CHANNEL, "1");

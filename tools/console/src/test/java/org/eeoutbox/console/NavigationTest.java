@@ -34,7 +34,16 @@ class NavigationTest {
         Map<String, Object> model = new HashMap<>();
         ConsoleRoute.names("base title page user storeQuery").forEach(name -> model.put(name, "x"));
         model.put("mayRead", true);
-        model.put("dashboard", new Dashboard(groups, new Count(1_234, false), 0, List.of(), List.of(), Map.of()));
+        model.put(
+                "dashboard",
+                new Dashboard(
+                        groups,
+                        new Count(1_234, false),
+                        0,
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        new StalledEvents(List.of())));
 
         assertThat(Templates.render("header", model)).contains(">1,234<");
         assertThat(reads).hasValue(0);

@@ -66,7 +66,8 @@ public final class ChannelStalls {
             String request = consumer + " has asked for a wait of " + failure.delay();
             add(message, new Retry(eventId, request, 0, clock.getAsLong(), Reason.REQUESTED));
         } else {
-            retrying(message, eventId, failure.cause());
+            String error = FailureText.classes(failure.cause()) + " in the consumer '" + consumer + "'";
+            add(message, new Retry(eventId, error, 1, clock.getAsLong(), Reason.FAILED));
         }
     }
 

@@ -60,6 +60,9 @@ class PausedAfterFailureIT extends Deployed {
         Node node = deploy(Source.CONNECTOR, "retry");
         CompletableFuture<Void> ack = node.receive(message());
         eventually(() -> !node.engine().stalledConsumers().isEmpty());
+        assertThat(node.engine().stalledConsumers().get(0).reason())
+                .contains("(IllegalStateException in the consumer 'billing')")
+                .doesNotContain("tax service");
 
         pauseBilling(node);
         assertThat(node.engine().stalledConsumers()).isEmpty();
