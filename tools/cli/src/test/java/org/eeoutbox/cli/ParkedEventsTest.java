@@ -138,8 +138,12 @@ class ParkedEventsTest {
         assertThat(run("republish --channel orders --reason r --dry-run").err())
                 .contains("add --include-parked or --consumer billing.");
         assertThat(run("find --channel orders --output json").err()).contains("--consumer billing.");
-        assertThat(run("find --channel orders").err()).isEmpty();
-        assertThat(run("find --channel orders@billing").err()).isEmpty();
+        assertThat(run("find --channel orders").err())
+                .hasLineCount(1)
+                .startsWith("outboxctl: an event has failed in the consumer 'billing'");
+        assertThat(run("find --channel orders@billing").err())
+                .hasLineCount(1)
+                .startsWith("outboxctl: an event has failed in the consumer 'billing'");
         assertThat(run("replay --channel orders --from 2026-01-01 --until now --reason r --dry-run")
                         .err())
                 .contains("no relay has registered")
