@@ -2,6 +2,7 @@ package org.eeoutbox.jpa.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -258,6 +260,23 @@ abstract class BulkContract extends BatchContract {
         assertThat(again.passedOver().values()).containsExactly(1_200L);
     }
 
+    @Test
+    void anEventThatWasPublishedTwiceIsReplayedOnceHoweverFastTheRelayIs() throws SQLException {
+        Event twice = tables.published(Event.of("a", 1), "2026-11-30T12:00:00Z");
+        for (int i = 0; i < 499; i++) {
+            tables.published(Event.of("b", 1 + i), "2026-11-30T12:00:01Z");
+        }
+        tables.published(twice, "2026-11-30T12:00:02Z");
+        EventCriteria day = EventCriteria.in(EventState.PUBLISHED)
+                .between(Instant.parse("2026-11-30T00:00:00Z"), Instant.parse("2026-12-01T00:00:00Z"));
+        BulkOutcome once = new BulkOutcome(500, 500, Map.of());
+
+        assertThat(operations.replay(day, WHY.asDryRun(), SILENT)).isEqualTo(once);
+        assertThat(operations.replay(
+                        day, WHY, soFar -> assertDoesNotThrow(() -> tables.execute("DELETE FROM outbox_waiting"))))
+                .isEqualTo(once);
+    }
+
     /** It may have to read much history. */
     @Test
     void aReplayWaitsForNoRelay() throws SQLException {
@@ -293,7 +312,7 @@ abstract class BulkContract extends BatchContract {
         EventCriteria all = EventCriteria.in(EventState.PUBLISHED)
                 .between(Instant.parse("2026-11-30T12:00:00Z"), Instant.parse("2099-01-01T00:00:00Z"));
         BulkOutcome outcome = operations.replay(all, WHY, SILENT);
-        assertThat(outcome.matched()).isEqualTo(4);
+        assertThat(outcome.matched()).isEqualTo(3);
         assertThat(outcome.done()).isEqualTo(1);
         assertThat(tables.rows("SELECT id, reason FROM outbox_waiting")).containsExactly(twice.id() + " replay");
     }

@@ -107,7 +107,13 @@ public final class CatchUp {
         EventQuery query =
                 EventQuery.of(criteria).ofTypes(types).ofTypes(selected).and("e.published_at <= ?", start);
         OvertakenEvents overtaken = new OvertakenEvents(operator, channel, consumer);
-        query.forEachPage(operator, PAGE, rows -> {
+        SeenEvents seen = new SeenEvents();
+        query.forEachPage(operator, PAGE, page -> {
+            // A dry run rolls back the requests by which a real one recognises the events of earlier pages.
+            List<LocatedEvent> rows = intent.dryRun() ? seen.withoutRepeats(page) : page;
+            if (rows.isEmpty()) {
+                return;
+            }
             Step step = operator.run("deliver missed events", intent.dryRun(), session -> step(session, rows, support));
             step.passedOver().forEach(reason -> passedOver.merge(reason, 1L, Long::sum));
             matched += step.requested().size() + step.passedOver().size();

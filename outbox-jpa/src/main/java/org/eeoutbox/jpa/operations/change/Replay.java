@@ -55,8 +55,13 @@ public final class Replay {
         }
         // A replayed event is published again, and must not match a second time.
         Instant start = operator.now();
-        BulkCounts counts = new BulkCounts("pending, waiting or quarantined already, or found twice");
-        selection(operator, criteria).and("e.published_at <= ?", start).forEachPage(operator, PAGE, rows -> {
+        BulkCounts counts = new BulkCounts("pending, waiting or quarantined already");
+        SeenEvents seen = new SeenEvents();
+        selection(operator, criteria).and("e.published_at <= ?", start).forEachPage(operator, PAGE, page -> {
+            List<LocatedEvent> rows = seen.withoutRepeats(page);
+            if (rows.isEmpty()) {
+                return;
+            }
             Instant due = start.plus(PACE.multipliedBy(pages++));
             int copied = operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
             progress.accept(counts.add(rows.size(), copied));

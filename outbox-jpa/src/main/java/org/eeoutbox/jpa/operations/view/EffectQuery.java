@@ -3,23 +3,26 @@ package org.eeoutbox.jpa.operations.view;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.eeoutbox.ReceivedEvent;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
+import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Page;
 
-/** Finds what keeps a replay, a catch-up or a retry from having an effect: an empty history, an inbox or a pause. */
+/** Finds what keeps a replay, a catch-up or a retry from having an effect: an empty history, an inbox or a pause. For a replay, also names the effects that repeat. */
 public record EffectQuery(Operator operator) {
 
     /** How many events are compared with the inbox, so that a large replay does not read its history twice. */
@@ -28,6 +31,10 @@ public record EffectQuery(Operator operator) {
     private static final String NO_HISTORY =
             "No published event in this database matches. Check the filters and the period: the history"
                     + " keeps events only for outbox.retention, and another service's events are in its own database.";
+
+    private static final String OTHER_SUBSCRIBERS =
+            "If the channel has a broker, that gets all the events. Its subscribers repeat their effects unless they"
+                    + " deduplicate, as @Idempotent consumers do.";
 
     private static final String REBUILD =
             "To repeat one event's effect, reprocess it. To rebuild a read model, give its consumer a new"
@@ -39,19 +46,30 @@ public record EffectQuery(Operator operator) {
 
     public List<String> ofReplay(EventQuery selected) {
         Page<ListedEvent> page = first(EXAMINED, selected);
-        List<ListedEvent> events = page.items();
+        Set<UUID> seen = new HashSet<>();
+        List<ListedEvent> events = page.items().stream()
+                .filter(event -> seen.add(event.stored().id()))
+                .toList();
         if (events.isEmpty()) {
             return List.of(NO_HISTORY);
         }
+        List<Entry> repeating = operator.run(
+                "list the registered consumers", new RepeatedEffects(selected.criteria(), page)::consumers);
+        Map<String, Integer> ignored =
+                EventLookup.run(operator, "read the inbox", lookup -> countProcessed(lookup, events));
         List<String> notes = new ArrayList<>();
+        for (Entry consumer : repeating) {
+            notes.add(RepeatedEffects.warning(consumer));
+            // Its keys are from a time when it was @Idempotent.
+            ignored.remove(consumer.name());
+        }
         String total = (page.next().isPresent() ? "the first " : "the ") + events.size();
-        EventLookup.run(operator, "read the inbox", lookup -> countProcessed(lookup, events))
-                .forEach((consumer, count) -> notes.add("The consumer '" + consumer + "' ignores " + count + " of "
-                        + total + " events, because its inbox shows that it has processed them."));
-        notes.add(
-                notes.isEmpty()
-                        ? "A consumer ignores the events that its inbox already has, also in another service."
-                        : "If the channel has a broker, that still gets them all. " + REBUILD);
+        ignored.forEach((consumer, count) -> notes.add("The consumer '" + consumer + "' ignores " + count + " of "
+                + total + " events, because its inbox shows that it has processed them."));
+        if (!ignored.isEmpty()) {
+            notes.add(REBUILD);
+        }
+        notes.add(OTHER_SUBSCRIBERS);
         notes.add("A consumer gets all events that it has not processed, including those that were discarded for it.");
         notes.addAll(pauses(events.stream()
                 .map(event -> event.stored().aggregate().channel())
