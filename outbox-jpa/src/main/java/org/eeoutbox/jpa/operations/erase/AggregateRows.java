@@ -6,12 +6,15 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.HistoryLookUp;
+import org.eeoutbox.jpa.operations.tables.Scans;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.schema.AggregateClause;
 import org.eeoutbox.jpa.store.state.AggregateGroup;
@@ -99,6 +102,25 @@ final class AggregateRows {
                 || sql.exists(
                         "SELECT 1 FROM " + AUDIT + KEY + " AND (event_id IS NOT NULL OR action = 'replay')" + first,
                         key());
+    }
+
+    /** The channels on which the type and id have a counter, unpublished events, a block, or rows in the given tables of history. */
+    Set<String> channels(Sql sql, List<String> history) throws SQLException {
+        Fragment ofAggregate = AggregateClause.of(aggregate.type(), aggregate.id());
+        // One statement, because events move between the tables.
+        List<Fragment> selects = SHARDED.stream()
+                .map(table -> Fragment.of("SELECT channel FROM " + table).where(ofAggregate))
+                .toList();
+        Set<String> found = new TreeSet<>(sql.strings(Fragment.join(" UNION ", selects)));
+        for (String table : history) {
+            Fragment select =
+                    Fragment.of("SELECT DISTINCT channel FROM " + table).where(ofAggregate);
+            found.addAll(HistoryLookUp.runIf(table.equals(HISTORY), sql, lookUp -> lookUp.strings(select)));
+        }
+        // The counters' key begins with the channel.
+        Fragment ofAnyChannel = Fragment.in("channel", Scans.distinct(sql, COUNTER, "channel"));
+        found.addAll(sql.strings(Fragment.of("SELECT channel FROM " + COUNTER).where(ofAggregate.and(ofAnyChannel))));
+        return found;
     }
 
     /** The shards with unpublished events or a block. */

@@ -11,6 +11,7 @@ import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
+import org.eeoutbox.jpa.operations.tables.Copies;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.state.AggregateGroup;
 import org.eeoutbox.jpa.store.state.UnpublishedEvents;
@@ -38,7 +39,7 @@ final class AggregateScope implements ErasureScope {
      */
     private final List<AggregateRows> channels = new ArrayList<>();
 
-    /** The channels of other channels' copies on which the same type and id occur. */
+    /** The channels on which the same type and id occur, and which this erasure leaves alone. */
     private final List<String> otherChannels = new ArrayList<>();
 
     private final List<AggregateKey> keys;
@@ -83,17 +84,21 @@ final class AggregateScope implements ErasureScope {
         Map<String, Long> found = new TreeMap<>(ownRows);
         mentions.count().forEach((name, count) -> found.merge(name, count, Long::sum));
         Optional<String> gap = steps.history().gap();
+        String onChannel = otherChannels.isEmpty() ? "" : " on the channel '" + aggregate.channel() + "'";
         if (found.isEmpty() && gap.isEmpty()) {
             return Plan.rejection(
-                    "No table has data of this aggregate. Check its channel, type and id." + elsewhere, found);
+                    "No table has data of this aggregate" + onChannel + ". Check its channel, type and id." + elsewhere,
+                    found);
         }
         if (!includeUnpublished && UnpublishedEvents.TABLES.stream().anyMatch(found::containsKey)) {
             return Plan.rejection(
                     "The aggregate has unpublished events, so nothing was erased. Let them be published, or erase"
-                            + " them too (--include-unpublished).",
+                            + " them too (--include-unpublished)." + elsewhere,
                     found);
         }
-        String result = ownRows.isEmpty() ? ONLY_MENTIONS : "The aggregate is erased.";
+        String result = ownRows.isEmpty()
+                ? ONLY_MENTIONS
+                : "The aggregate is erased" + (onChannel.isEmpty() ? "" : " only") + onChannel + ".";
         if (tenantOmitted) {
             result = "Only the rows without a tenant are erased.";
         }
@@ -127,29 +132,34 @@ final class AggregateScope implements ErasureScope {
     private void findChannels() {
         channels.add(own);
         for (String name : steps.run(session -> session.copies().channels())) {
-            if (name.equals(aggregate.channel())) {
-                continue;
-            }
-            AggregateRows rows =
-                    new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()), id.plain());
-            if (ParkingChannel.isOf(name, aggregate.channel())) {
-                channels.add(rows);
-            } else if (count(rows, AggregateRows.COUNTER) > 0
-                    || !steps.run(session -> rows.shards(session.sql())).isEmpty()) {
-                otherChannels.add(name);
+            if (!name.equals(aggregate.channel()) && ParkingChannel.isOf(name, aggregate.channel())) {
+                channels.add(new AggregateRows(new AggregateKey(name, aggregate.type(), aggregate.id()), id.plain()));
             }
         }
+        otherChannels.addAll(
+                steps.run(session -> own.channels(session.sql(), steps.history().tables())));
+        channels.forEach(rows -> otherChannels.remove(rows.aggregate().channel()));
     }
 
     /**
-     * A consumer may call the producer's channel something else, but the same type and id on another channel may also be
-     * another aggregate. So such channels are only reported.
+     * An aggregate can have events on several channels, and a consumer may call the producer's channel something else. But the same
+     * type and id on another channel may also be another aggregate, so such channels are only reported.
      */
     private String adviceOnChannels() {
-        return otherChannels.isEmpty()
-                ? ""
-                : " Events with this type and ID were also parked on " + String.join(", ", otherChannels)
-                        + ". If that is the same aggregate, erase it there too.";
+        if (otherChannels.isEmpty()) {
+            return "";
+        }
+        List<String> parked = otherChannels.stream().filter(Copies::isCopy).toList();
+        List<String> others =
+                otherChannels.stream().filter(name -> !Copies.isCopy(name)).toList();
+        String advice = "";
+        if (!others.isEmpty()) {
+            advice += " These channels still have data with this type and ID: " + String.join(", ", others) + ".";
+        }
+        if (!parked.isEmpty()) {
+            advice += " Events with this type and ID were also parked on " + String.join(", ", parked) + ".";
+        }
+        return advice + " If that is the same aggregate, erase it there too.";
     }
 
     private void erase(AggregateRows rows, boolean floorInUse) {
