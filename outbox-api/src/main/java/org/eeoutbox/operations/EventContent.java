@@ -1,9 +1,16 @@
 package org.eeoutbox.operations;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What an event carries, exactly as it is stored: it need not be what a reader expects. */
 public final class EventContent {
+
+    private static final int FINGERPRINT_BYTES = 8;
 
     private final String contentType;
     private final byte[] payload;
@@ -47,6 +54,32 @@ public final class EventContent {
      */
     public Optional<String> headers() {
         return Optional.ofNullable(headers);
+    }
+
+    /**
+     * Identifies this content for {@link Repair#ifUnchanged}. It is a hash of the content type, the payload and the headers, so
+     * protect it like them: a short payload can be guessed from it.
+     *
+     * @return a text of letters and digits, which is equal for equal content
+     */
+    public String fingerprint() {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            add(digest, contentType.getBytes(StandardCharsets.UTF_8));
+            add(digest, payload);
+            add(digest, headers().orElse("{}").getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java platform must provide SHA-256.", e);
+        }
+    }
+
+    /** The length separates the parts, and distinguishes a tombstone from an empty payload. */
+    private static void add(MessageDigest digest, byte @Nullable [] part) {
+        digest.update(((part == null ? -1 : part.length) + ":").getBytes(StandardCharsets.US_ASCII));
+        if (part != null) {
+            digest.update(part);
+        }
     }
 
     /**

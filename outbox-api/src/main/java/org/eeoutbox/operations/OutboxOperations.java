@@ -124,7 +124,7 @@ public interface OutboxOperations {
      * @param id the event
      * @param repair what to replace
      * @param intent why
-     * @return not done if the event is elsewhere
+     * @return not done if the event is elsewhere, or if its content has {@linkplain Repair#ifUnchanged changed}
      */
     Outcome repair(UUID id, Repair repair, Intent intent);
 
@@ -242,7 +242,8 @@ public interface OutboxOperations {
      * Deletes an aggregate's events, block and counter, and the inbox sequences of its type and id from any source. In the
      * audit and in other events' errors, replaces the id with {@code [erased]}. Brokers and archives keep their copies, and an event that is being
      * sent, or that an external reader finds in the WAL, may still arrive. Does the same on the channels
-     * {@code <channel>@<consumer>}, which hold the events that are parked for this channel's consumers.
+     * {@code <channel>@<consumer>}, which hold the events that are parked for this channel's consumers. Other channels keep
+     * their events with this type and id, and the explanation names them.
      *
      * <p>Erases the aggregate of one tenant only. If the key means no tenant while tenants have an aggregate with its type and
      * id, the result names them and is not done.
@@ -291,7 +292,8 @@ public interface OutboxOperations {
      * Sends published events once more, with their ids: whatever recognises duplicates will drop them. They leave in the
      * order in which they were published, beside new events, and stand in nobody's way. Events that wait already, or
      * that are in quarantine, are passed over. In transactions of at most 500. Events that were parked for a consumer match
-     * only if the criteria name their channel or id, since replaying the original reaches that consumer too.
+     * only if the criteria name their channel or id, since replaying the original reaches that consumer too. An event that was
+     * published several times in the period is sent and counted once, if it is among the first 500,000.
      *
      * @param criteria which ones; published, with a time. What is published after the call began is not among them
      * @param intent why

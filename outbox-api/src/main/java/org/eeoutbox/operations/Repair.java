@@ -7,29 +7,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.OutboxMessage;
+import org.jspecify.annotations.Nullable;
 
 /** What to put in the place of an event's content. What is not named stays. Immutable. */
 public final class Repair {
 
-    private static final Repair NOTHING = new Repair(false, null, null, null, Map.of());
+    private static final Repair NOTHING = new Repair(false, null, null, null, Map.of(), null);
 
     private final boolean payloadChanges;
     private final byte[] payload;
     private final String contentType;
     private final Map<String, String> headers;
     private final Map<String, String> headerChanges;
+    private final @Nullable String fingerprint;
 
     private Repair(
             boolean payloadChanges,
             byte[] payload,
             String contentType,
             Map<String, String> headers,
-            Map<String, String> headerChanges) {
+            Map<String, String> headerChanges,
+            @Nullable String fingerprint) {
         this.payloadChanges = payloadChanges;
         this.payload = payload;
         this.contentType = contentType;
         this.headers = headers;
         this.headerChanges = headerChanges;
+        this.fingerprint = fingerprint;
     }
 
     /**
@@ -39,7 +43,7 @@ public final class Repair {
      * @return to be completed
      */
     public static Repair payload(byte[] payload) {
-        return new Repair(true, payload.clone(), null, null, Map.of());
+        return new Repair(true, payload.clone(), null, null, Map.of(), null);
     }
 
     /**
@@ -48,7 +52,7 @@ public final class Repair {
      * @return to be completed
      */
     public static Repair tombstone() {
-        return new Repair(true, null, null, null, Map.of());
+        return new Repair(true, null, null, null, Map.of(), null);
     }
 
     /**
@@ -85,7 +89,7 @@ public final class Repair {
                 .type("repaired")
                 .contentType(contentType)
                 .build();
-        return new Repair(payloadChanges, payload, checked.contentType(), headers, headerChanges);
+        return new Repair(payloadChanges, payload, checked.contentType(), headers, headerChanges, fingerprint);
     }
 
     /**
@@ -96,7 +100,7 @@ public final class Repair {
      * @throws org.eeoutbox.OutboxMessageException if a header is not acceptable, or all together are too long
      */
     public Repair withHeaders(Map<String, String> headers) {
-        return new Repair(payloadChanges, payload, contentType, checked(headers), headerChanges);
+        return new Repair(payloadChanges, payload, contentType, checked(headers), headerChanges, fingerprint);
     }
 
     /**
@@ -108,7 +112,28 @@ public final class Repair {
      * @throws org.eeoutbox.OutboxMessageException if a header is not acceptable, or all together are too long
      */
     public Repair withHeaderChanges(Map<String, String> changes) {
-        return new Repair(payloadChanges, payload, contentType, headers, checked(changes));
+        return new Repair(payloadChanges, payload, contentType, headers, checked(changes), fingerprint);
+    }
+
+    /**
+     * Makes the repair conditional, so that it cannot undo another operator's. If the event's content has changed since it was
+     * read, the repair is not done. One that would change nothing still counts as done.
+     *
+     * @param fingerprint the {@linkplain EventContent#fingerprint() fingerprint} of the content that was edited
+     * @return a repair with this condition
+     */
+    public Repair ifUnchanged(String fingerprint) {
+        requireNonNull(fingerprint, "fingerprint");
+        return new Repair(payloadChanges, payload, contentType, headers, headerChanges, fingerprint);
+    }
+
+    /**
+     * The condition of {@link #ifUnchanged}.
+     *
+     * @return empty if the repair replaces whatever is stored
+     */
+    public Optional<String> expectedFingerprint() {
+        return Optional.ofNullable(fingerprint);
     }
 
     private static Map<String, String> checked(Map<String, String> headers) {

@@ -116,11 +116,18 @@ abstract class PendingContract extends OperationsContract {
         tables.block(tables.retry(Event.of("b", 1), LATER, 1), 0, true);
         Event held = tables.pending(Event.of("b", 2));
         for (Event event : List.of(second, held)) {
-            Outcome refused = operations.discard(event.id(), WHY);
-            assertThat(refused.done()).isFalse();
-            assertThat(refused.explanation()).contains("is pending").contains("repair or discard");
-            assertThat(operations.repair(event.id(), Repair.tombstone(), WHY)).isEqualTo(refused);
-            assertThat(operations.republish(event.id(), WHY)).isEqualTo(refused);
+            Outcome discard = operations.discard(event.id(), WHY);
+            Outcome repair = operations.repair(event.id(), Repair.tombstone(), WHY);
+            Outcome retry = operations.republish(event.id(), WHY);
+
+            assertThat(List.of(discard, repair, retry)).noneMatch(Outcome::done);
+            assertThat(retry.explanation()).contains("is pending").endsWith("repair or discard it.");
+            assertThat(repair.explanation())
+                    .isEqualTo(retry.explanation() + " To repair this event, pause its channel first.");
+            assertThat(discard.explanation())
+                    .startsWith(retry.explanation())
+                    .contains("--include-unpublished")
+                    .doesNotContain("pause");
         }
         assertThat(tables.rows("SELECT COUNT(*) FROM outbox_event")).containsExactly("3");
     }

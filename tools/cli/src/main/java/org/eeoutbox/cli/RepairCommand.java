@@ -48,6 +48,12 @@ final class RepairCommand extends ChangeCommand {
             description = "Do not convert or validate the payload. An encrypted event's payload is still encrypted.")
     private boolean raw;
 
+    @Option(
+            names = "--if-unchanged",
+            paramLabel = "FINGERPRINT",
+            description = "Repair nothing if the content has changed since 'show --payload-file' printed this value.")
+    private String fingerprint;
+
     @Mixin
     private KeyOptions keys;
 
@@ -112,7 +118,9 @@ final class RepairCommand extends ChangeCommand {
     int change(OutboxOperations operations, Intent intent, Report report) {
         UUID id = ConsumerOption.rowToChange(finder(operations), event, consumer.name());
         try {
-            return report(report, List.of(operations.repair(id, repair(operations, id), intent)));
+            Repair repair = repair(operations, id);
+            repair = fingerprint == null ? repair : repair.ifUnchanged(fingerprint);
+            return report(report, List.of(operations.repair(id, repair, intent)));
         } catch (OutOfMemoryError e) {
             throw bad("the payload may have up to " + MAX_MIB + " MiB, and needs several times its size in memory: "
                     + Outboxctl.heapAdvice());

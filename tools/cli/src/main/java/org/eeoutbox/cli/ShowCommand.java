@@ -13,6 +13,8 @@ import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.internal.operations.Finder;
 import org.eeoutbox.internal.payload.BinaryPayloads;
 import org.eeoutbox.operations.EventContent;
+import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxOperations;
 import org.eeoutbox.operations.ParkedEvent;
 import org.eeoutbox.spi.AesGcmProtector;
@@ -104,12 +106,22 @@ final class ShowCommand extends DatabaseCommand {
             explainEncryption(content.orElseThrow());
             nameOtherPayloads(operations, event, content.orElseThrow());
         }
+        if (payloadFile != null && bytes.isPresent()) {
+            adviseOnRepair(event.details().event(), content.orElseThrow());
+        }
         if (payloadFile != null && bytes.isEmpty()) {
             tell(
                     "outboxctl: no file written: the event has no payload. To restore that state, use 'repair --tombstone'");
             return Outboxctl.NOT_DONE;
         }
         return 0;
+    }
+
+    private void adviseOnRepair(EventInfo event, EventContent content) {
+        if (event.state() != EventState.PUBLISHED) {
+            tell("outboxctl: to keep your repair from undoing another operator's, add --if-unchanged "
+                    + content.fingerprint() + " to it.");
+        }
     }
 
     private void explainEncryption(EventContent content) {

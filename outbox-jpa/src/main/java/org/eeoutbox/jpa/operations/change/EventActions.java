@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** The operations on one event. Each reads the event again under its shard's lock, since a relay or an operator may have moved it. */
 public final class EventActions {
 
-    private static final String PAUSE_TO_REPAIR = ". To repair this event, pause its channel first";
+    private static final String PAUSE_TO_REPAIR = "To repair this event, pause its channel first.";
+
+    private static final String DISCARD_BY_FILTERS = "To discard this event while the earlier ones stay, select it with"
+            + " filters, and use 'outboxctl discard --include-unpublished' or the console's 'Discard unpublished matches'.";
 
     private EventActions() {}
 
@@ -48,7 +51,7 @@ public final class EventActions {
         boolean wasPending = session.events()
                 .first(StateTable.PENDING, Fragment.of("e.id = ?", id), "")
                 .isPresent();
-        LocatedEvent row = withdrawn(session, id, Optional.empty());
+        LocatedEvent row = withdrawn(session, locked(session, id), Optional.empty());
         if (row != null
                 && (isQuarantined(row.info())
                         || awaitsRetry(row.info())
@@ -59,6 +62,9 @@ public final class EventActions {
             return LockedEvents.of(session, row).discard(pending).get(0);
         }
         Decision rejected = rejected(session, id, row);
+        if (row != null && isQueued(row.info()) && hasRelay(session, row)) {
+            return rejected.followedBy(DISCARD_BY_FILTERS);
+        }
         return row != null && waitsFor(row.info(), Waiting.RETRY)
                 ? rejected.followedBy("It can be discarded once that retry has failed, or is a minute overdue.")
                 : rejected;
@@ -79,11 +85,21 @@ public final class EventActions {
                     null,
                     id);
         }
-        LocatedEvent row = withdrawn(session, id, Optional.of(Duration.ZERO));
+        LocatedEvent stored = locked(session, id);
+        if (stored != null && change.isOutdated(stored.info())) {
+            String earlier = change.lastRepair(id)
+                    .map(last -> " It was last repaired " + last + ".")
+                    .orElse("");
+            return NamedEvent.read(session, stored.info())
+                    .rejected("was not repaired, because its content has changed since you read it." + earlier
+                            + " Read it again, and repeat your change there.");
+        }
+        LocatedEvent row = withdrawn(session, stored, Optional.of(Duration.ZERO));
         if (row == null
                 || !(isRepairable(row.info())
                         || session.isRelayPaused(row.aggregate().channel()))) {
-            return rejected(session, id, row);
+            Decision rejected = rejected(session, id, row);
+            return row != null && hasRelay(session, row) ? rejected.followedBy(PAUSE_TO_REPAIR) : rejected;
         }
         boolean same = change.changesNothing(row.info());
         Optional<String> changes = change.applyTo(row.info());
@@ -97,7 +113,8 @@ public final class EventActions {
             return event.done("is unchanged, because the new content is the same as the stored content."
                     + remainingWait(session, row.info()));
         }
-        return event.done("was repaired: " + changes.get() + "." + remainingWait(session, row.info()));
+        return event.done("was repaired: " + changes.get() + "." + change.noteOnEarlierRepair(id)
+                + remainingWait(session, row.info()));
     }
 
     /** A repair does not retry its event, since the operator may have more to change. */
@@ -125,15 +142,24 @@ public final class EventActions {
         return session.events().live(id).orElse(null);
     }
 
-    /** Like {@link #locked}, but treats an aggregate's first pending event as failed, since the relay may be retrying it in vain. */
-    private static @Nullable LocatedEvent withdrawn(Session session, UUID id, Optional<Duration> retryAfter)
-            throws SQLException {
-        LocatedEvent row = locked(session, id);
+    /** Treats a locked row as failed if it is its aggregate's first pending event, since the relay may be retrying it in vain. */
+    private static @Nullable LocatedEvent withdrawn(
+            Session session, @Nullable LocatedEvent row, Optional<Duration> retryAfter) throws SQLException {
         if (row == null || row.info().state() != EventState.PENDING) {
             return row;
         }
-        session.transitions(row.shardId()).withdraw(id, retryAfter);
-        return session.events().live(id).orElse(null);
+        session.transitions(row.shardId()).withdraw(row.id(), retryAfter);
+        return session.events().live(row.id()).orElse(null);
+    }
+
+    /** Neither a pause nor a discard keeps an external reader from publishing an event. */
+    private static boolean hasRelay(Session session, LocatedEvent row) throws SQLException {
+        return !session.isReadExternally(row.aggregate().channel());
+    }
+
+    /** Whether an event is behind an earlier one of its aggregate. */
+    private static boolean isQueued(EventInfo event) {
+        return event.state() == EventState.PENDING || waitsFor(event, Waiting.BLOCKED);
     }
 
     static boolean isQuarantined(EventInfo event) {
@@ -218,16 +244,14 @@ public final class EventActions {
             case PENDING ->
                 "is pending and will be published "
                         + session.soon(event.aggregate().channel())
-                        + ", after its aggregate's earlier events. If the first of them is stuck, repair or discard it"
-                        + PAUSE_TO_REPAIR;
+                        + ", after its aggregate's earlier events. If the first of them is stuck, repair or discard it";
             case WAITING -> {
                 EventInfo.Waiting waiting = event.waiting().orElseThrow();
                 yield "is not quarantined but waiting (" + waiting.reason()
                         + waiting.until().map(time -> ", due at " + time).orElse("") + ")"
                         + (waitsFor(event, Waiting.BLOCKED)
                                 ? ". Retry or discard the earlier event that blocks its aggregate"
-                                : "")
-                        + (isRepairable(event) ? "" : PAUSE_TO_REPAIR);
+                                : "");
             }
             case QUARANTINED -> "is quarantined";
             case PUBLISHED -> "was published at " + event.since();

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.change;
 import static org.eeoutbox.jpa.schema.EventColumns.ALL;
 
 import java.sql.SQLException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,10 @@ import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
+import org.eeoutbox.jpa.operations.audit.AuditLog;
+import org.eeoutbox.jpa.operations.audit.AuditRecord;
 import org.eeoutbox.jpa.operations.tables.Copies;
+import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
 import org.eeoutbox.jpa.store.Headers;
@@ -40,6 +44,35 @@ record EventRepair(Session session, Repair repair) {
                 && (repair.payloadChanges() ? repair.payload() : stored.payload())
                         .filter(payload -> !AesGcmProtector.isEnvelope(payload))
                         .isPresent();
+    }
+
+    /** Whether the repair was prepared for other content than the event has now, and would change it. The caller holds the shard's lock. */
+    boolean isOutdated(EventInfo event) throws SQLException {
+        Optional<String> expected = repair.expectedFingerprint();
+        return expected.isPresent()
+                && !expected.equals(session.events().content(event.id()).map(EventContent::fingerprint))
+                && !changesNothing(event);
+    }
+
+    /** A sentence for a repair without a condition, whose operator may not know of an earlier one; otherwise an empty text. */
+    String noteOnEarlierRepair(UUID id) throws SQLException {
+        boolean replaces = repair.payloadChanges() || repair.headers().isPresent();
+        if (!replaces || repair.expectedFingerprint().isPresent()) {
+            return "";
+        }
+        return lastRepair(id)
+                .map(earlier -> " This replaces content that was already repaired " + earlier + ".")
+                .orElse("");
+    }
+
+    /** Such as "by alice at 2026-03-01T14:30:00Z"; empty if the audit log has no repair of the event. */
+    Optional<String> lastRepair(UUID id) throws SQLException {
+        AuditLog audit = new AuditLog(session);
+        Fragment repairs = Fragment.of("event_id = ? AND at >= ? AND action = 'repair'", id, EventIds.earliest(id));
+        return audit.read(repairs.and(audit.isDone()), 1).stream()
+                .map(AuditRecord::entry)
+                .map(entry -> "by " + entry.actor() + " at " + entry.at().truncatedTo(ChronoUnit.SECONDS))
+                .findFirst();
     }
 
     /** Whether the event already has the new content. Replacing damaged headers is always a change. */

@@ -28,7 +28,6 @@ import org.eeoutbox.jpa.operations.tables.LocatedEvent;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.operations.tables.StateTable;
-import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.state.QueueRemoval;
@@ -190,10 +189,7 @@ public final class UnpublishedDiscard {
             return null;
         }
         boolean served = session.lockIfServed(shard);
-        if (session.sql()
-                .exists(
-                        "SELECT 1 FROM outbox_channel WHERE channel = ? AND " + Publisher.EXTERNAL.condition(),
-                        shard.channel())) {
+        if (session.isReadExternally(shard.channel())) {
             return "an external reader publishes them from the WAL, even if they are deleted";
         }
         return served ? null : "no relay has registered their channel";

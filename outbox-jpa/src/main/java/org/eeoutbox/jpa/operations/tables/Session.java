@@ -154,6 +154,12 @@ public final class Session {
                 channel);
     }
 
+    /** Whether an external reader publishes the channel from the WAL. */
+    public boolean isReadExternally(String channel) throws SQLException {
+        return sql.exists(
+                "SELECT 1 FROM outbox_channel WHERE channel = ? AND " + Publisher.EXTERNAL.condition(), channel);
+    }
+
     public List<String> channels() throws SQLException {
         return sql.strings("SELECT channel FROM outbox_channel ORDER BY channel");
     }
