@@ -92,7 +92,8 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                         .with("encoding", content.encoding())
                         .with("contentType", content.contentType())
                         .with("headers", fields.headers())
-                        .with("metadata", fields.metadata()));
+                        .with("metadata", fields.metadata())
+                        .with("fingerprint", content.fingerprint()));
         html.put("ciphertext", isCiphertext(content.contentType(), content.encoding()));
         html.put("shellReason", ShellWord.of(Log.oneLine(in.optional("reason").orElse(""))));
         backend.operations.show(in.id()).ifPresent(row -> nameForShell(row.event()));
@@ -132,10 +133,11 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
 
     private void lookUpEvent(Parameters in) {
         if (action.parameters().contains("id")) {
-            EventInfo row = backend.operations
-                    .show(in.id())
-                    .orElseThrow(() -> HttpError.noEvent(in.id()))
-                    .event();
+            EventDetails details = backend.operations.show(in.id()).orElseThrow(() -> HttpError.noEvent(in.id()));
+            EventInfo row = details.event();
+            if (action == OperatorAction.REPUBLISH) {
+                html.put("description", action.description + orderOfRetry(details));
+            }
             ListedEvent listed = new Queries(backend).finder().listed(row);
             Map<String, String> target =
                     new LinkedHashMap<>(target(in).with("id", listed.eventId()).values());
@@ -154,6 +156,20 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                             .map(new Queries(backend).finder()::listed)
                             .toList());
         }
+    }
+
+    /** A sentence after a space, or an empty text for an event that neither blocks its aggregate nor was skipped. */
+    private static String orderOfRetry(EventDetails details) {
+        EventInfo event = details.event();
+        if (details.block()
+                .filter(block -> block.held() && block.eventId().equals(event.id()))
+                .isPresent()) {
+            return " The events that it blocks follow in order.";
+        }
+        return event.state() == EventState.QUARANTINED && event.sequence().isPresent()
+                ? " Its aggregate has continued without it, so it arrives out of order. A consumer with order=reject"
+                        + " rejects it if it has processed a later event."
+                : "";
     }
 
     /** These actions have no dry run on their pages, so the form is their preview. */

@@ -9,6 +9,7 @@ import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
+import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -88,11 +89,13 @@ final class ConsoleJson {
         if (text.isBlank()) {
             throw HttpError.badRequest(subject + " must be JSON, but is empty.");
         }
+        boolean complete = false;
         try (JsonParser parser = JSON.createParser(new StringReader(text))) {
             int depth = 0;
             while (parser.hasNext()) {
                 Event event = parser.next();
                 depth += nesting(event);
+                complete = depth == 0;
                 if (depth > MAX_DEPTH) {
                     throw HttpError.badRequest(subject + " nests more than " + MAX_DEPTH + " levels.");
                 } else if (event == Event.VALUE_NUMBER && parser.getString().length() > MAX_NUMBER_LENGTH) {
@@ -101,8 +104,22 @@ final class ConsoleJson {
                 }
             }
         } catch (JsonException e) {
-            throw HttpError.badRequest(subject + " is not valid JSON: " + e.getMessage());
+            throw HttpError.badRequest(subject + " is not valid JSON: " + syntaxError(e, text, complete));
         }
+    }
+
+    /** Once Parsson has read the end of the text, its positions are a multiple of the text's length. */
+    private static String syntaxError(JsonException e, String text, boolean complete) {
+        if (!(e instanceof JsonParsingException parsing)
+                || parsing.getLocation().getStreamOffset() < text.length()) {
+            return String.valueOf(e.getMessage());
+        } else if (complete) {
+            return "more text follows its value. Remove that text.";
+        }
+        String written = text.stripTrailing();
+        int column = written.length() - written.lastIndexOf('\n') - 1;
+        return "it ends too early, after line " + written.lines().count() + ", column " + column
+                + ". Check for a missing brace, bracket or quote.";
     }
 
     static String unquoted(JsonValue value) {

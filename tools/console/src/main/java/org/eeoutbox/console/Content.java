@@ -12,8 +12,10 @@ import org.eeoutbox.spi.AesGcmProtector;
  * An event's content as text. The console never decrypts, so the operator's role gives no use of the application's keys.
  *
  * @param encoding {@code text}, {@code base64}, or {@code none} for a tombstone
+ * @param fingerprint lets a repair notice that the content has changed meanwhile
  */
-record Content(String contentType, String encoding, String payload, String headers, boolean encrypted) {
+record Content(
+        String contentType, String encoding, String payload, String headers, boolean encrypted, String fingerprint) {
 
     /** What a browser's text area would alter or hide. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\n\\t]]");
@@ -32,7 +34,8 @@ record Content(String contentType, String encoding, String payload, String heade
                 bytes.isEmpty() ? "none" : text.isPresent() ? "text" : "base64",
                 text.or(() -> bytes.map(Base64.getEncoder()::encodeToString)).orElse(""),
                 stored.headers().orElse("{}"),
-                type.equals(AesGcmProtector.CONTENT_TYPE));
+                type.equals(AesGcmProtector.CONTENT_TYPE),
+                stored.fingerprint());
     }
 
     /** A record that came without a content type is parked as application/octet-stream. */

@@ -15,8 +15,13 @@ import org.eeoutbox.operations.EventContent;
 import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
 
-/** An operator's validated change to an event's content. Omitted parts stay as they are. */
-record Edit(EventContent before, EventContent after, boolean parked) {
+/**
+ * An operator's validated change to an event's content. Omitted parts stay as they are.
+ *
+ * @param before what is stored now
+ * @param fingerprint of the content that the operator has edited; a script may omit it
+ */
+record Edit(EventContent before, EventContent after, boolean parked, Optional<String> fingerprint) {
 
     private static final Pattern JSON = Pattern.compile("(?i)[^;]*[/+]json\\s*(;.*)?");
 
@@ -42,7 +47,8 @@ record Edit(EventContent before, EventContent after, boolean parked) {
                     "The event is encrypted, and the new payload is not. Use outboxctl repair with the application's keys.");
         }
         String headers = headers(stored.headers().orElse("{}"), parked, in);
-        return new Edit(stored, new EventContent(type, payload, headers.isBlank() ? "{}" : headers), parked);
+        EventContent edited = new EventContent(type, payload, headers.isBlank() ? "{}" : headers);
+        return new Edit(stored, edited, parked, in.optional("fingerprint"));
     }
 
     /** Without the field {@code metadata}, the field {@code headers} replaces all headers. */
@@ -75,6 +81,11 @@ record Edit(EventContent before, EventContent after, boolean parked) {
     }
 
     Repair repair() {
+        Repair repair = replacement();
+        return fingerprint.map(repair::ifUnchanged).orElse(repair);
+    }
+
+    private Repair replacement() {
         Repair repair = after.payload().map(Repair::payload).orElseGet(Repair::tombstone);
         String headers = after.headers().orElseThrow();
         if (!headers.equals(before.headers().orElse("{}"))) {

@@ -1,11 +1,13 @@
 package org.eeoutbox.console;
 
 import java.io.IOException;
+import java.util.Set;
 
 /** The routes below {@code api/}, as {@code openapi.json} describes them. */
 record JsonApi(Backend backend, Exchange exchange) implements Frontend {
 
     private static final String JSON = "application/json";
+    private static final Set<String> NEVER_EMPTY = Set.of("store", "tenant", "consumer", "fingerprint");
 
     @Override
     public void serve(String path) throws IOException {
@@ -32,8 +34,7 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
         Parameters parameters = new Parameters(RequestReader.json(exchange.request)).checkedFor(action);
         // A script's unset variable must neither widen the operation nor direct it elsewhere.
         parameters.values().keySet().stream()
-                .filter(name ->
-                        action.isBulk() || name.equals("store") || name.equals("tenant") || name.equals("consumer"))
+                .filter(name -> action.isBulk() || NEVER_EMPTY.contains(name))
                 .forEach(parameters::required);
         String type = action.isBulk() ? "application/x-ndjson" : JSON;
         boolean dryRun = parameters.flag("dryRun");

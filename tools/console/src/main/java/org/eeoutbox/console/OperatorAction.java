@@ -8,12 +8,9 @@ enum OperatorAction implements ConsoleRoute {
     REVEAL("Show payload", "id consumer", "Shows the payload and headers. The audit log records that you saw them."),
     REPAIR(
             "Repair",
-            "id consumer payload encoding contentType headers metadata",
+            "id consumer payload encoding contentType headers metadata fingerprint",
             "Replaces the event's content. You see the stored content first, which the audit log records."),
-    REPUBLISH(
-            "Retry",
-            "id consumer",
-            "Retries the event with fresh attempts. The events that it blocks follow in order."),
+    REPUBLISH("Retry", "id consumer", "Retries the event with fresh attempts."),
     DISCARD(
             "Discard",
             "id consumer",
@@ -61,7 +58,7 @@ enum OperatorAction implements ConsoleRoute {
     REPLAY(
             "Replay",
             FILTERS,
-            "Publishes the matching events again, with the same IDs. Consumers that deduplicate will drop them. Parked events are left out unless you filter by their consumer."),
+            "Publishes the matching events again, with the same IDs. @Idempotent consumers ignore those that they have processed, and other consumers repeat their effects. Parked events are left out unless you filter by their consumer."),
     REPROCESS(
             "Reprocess",
             "id consumer",

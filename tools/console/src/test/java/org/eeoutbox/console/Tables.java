@@ -122,6 +122,15 @@ final class Tables {
                 "2, '%s', DATEADD(HOUR, 1, NOW()), '%s', 'Some progress.'".formatted(reason, kind));
     }
 
+    /** Adds the rows that a replay of the whole history leaves there. */
+    void publishAgain() {
+        String columns = "channel, aggregatetype, aggregateid, type, id, shard, position, sequence, schema_version,"
+                + " content_type, occurred_at, ";
+        sql("UPDATE outbox_published SET published_at = DATEADD(MINUTE, -1, published_at)");
+        sql("INSERT INTO outbox_published (" + columns + "published_at) SELECT DISTINCT " + columns
+                + "NOW() FROM outbox_published");
+    }
+
     void addPending() {
         insert("event", UUID.randomUUID(), "sequence", "NULL");
     }
