@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ParkingChannel;
+import org.eeoutbox.internal.operations.ReplayFilters;
 import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Page;
 
@@ -71,6 +73,9 @@ record SubmittedForm(OperatorAction action, Parameters in, Instant shownAt) {
                     .equals(Optional.of(Parking.channel(in.required("channel"), in.required("consumer"))));
         }
         if (retriesMany() && (entry.channel().isEmpty() || isParkedForAnother(entry))) {
+            return false;
+        }
+        if (action == OperatorAction.REPLAY && ReplayFilters.differ(entry, in.criteria(EventState.PUBLISHED))) {
             return false;
         }
         if (action.parameters().contains("id")) {

@@ -128,6 +128,25 @@ class ReloadTest extends EmbeddedConsole {
     }
 
     @Test
+    void replaysWithOtherFiltersMayShareAReason() {
+        TABLES.sql("UPDATE outbox_published SET type = 'placed'");
+        Reply placed = lastForm("replay?type=placed", REASON);
+        TABLES.sql("UPDATE outbox_published SET type = 'paid'");
+        Reply paid = lastForm("replay?type=paid", REASON);
+        Reply recent = lastForm("replay?type=paid&from=2020-01-01", REASON);
+
+        for (Reply form : List.of(paid, recent)) {
+            assertThat(OPERATOR.submit(form, REASON).text()).contains("Finished: 1 of 1");
+            deliver();
+        }
+        TABLES.sql("UPDATE outbox_published SET type = 'placed'");
+        assertThat(OPERATOR.submit(placed, REASON).text()).contains("Finished: 1 of 1");
+        for (Reply form : List.of(placed, paid, recent)) {
+            assertThat(OPERATOR.submit(form, REASON).text()).contains(REPEATED);
+        }
+    }
+
+    @Test
     void eachRequestOfAScriptRuns() {
         AggregatePagesTest.parkOrder42();
         Parameters in = valid(OperatorAction.REPROCESS).with("consumer", "shipping");

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.internal.operations.ReplayFilters;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
@@ -109,7 +110,7 @@ public final class Replay {
                     rows.stream().map(LocatedEvent::aggregate).distinct().toList();
             boolean named = (criteria.aggregateId().isPresent() || rows.size() == 1) && aggregates.size() == 1;
             String detail = copied + " events published from " + first + " to " + last + " are sent again, from event "
-                    + ids.get(0) + " to " + ids.get(ids.size() - 1) + ".";
+                    + ids.get(0) + " to " + ids.get(ids.size() - 1) + "." + ReplayFilters.sentence(criteria);
             Decision decision = new Decision(
                     /* done= */ true, detail, named ? aggregates.get(0) : null, ids.size() == 1 ? ids.get(0) : null);
             Audit.write(session, "replay", intent, decision);
