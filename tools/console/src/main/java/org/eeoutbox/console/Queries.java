@@ -73,7 +73,7 @@ record Queries(Backend backend) {
             Optional<EventDetails> blocker,
             OptionalLong blockerSequence) {}
 
-    record Step(EventInfo event, Optional<UUID> blockedBy) {}
+    record Step(EventInfo event, Optional<UUID> blockedBy, boolean replay) {}
 
     /**
      * {@code parked} and {@code stackTrace} are about the event itself; {@code copies} are the other parked events with the ID in
@@ -243,10 +243,11 @@ record Queries(Backend backend) {
         if (timeline.events().items().isEmpty()) {
             requireKnownChannel(in);
         }
+        Set<EventInfo> replays = new TimelineReplays(backend.inspection, in.aggregate()).on(timeline.events());
         return new History(
                 in.aggregate(),
                 timeline.events().items().stream()
-                        .map(event -> new Step(event, timeline.blockedBy(event)))
+                        .map(event -> new Step(event, timeline.blockedBy(event), replays.contains(event)))
                         .toList(),
                 timeline.events().next(),
                 timeline.blocker().map(event -> new EventDetails(event, timeline.block())),

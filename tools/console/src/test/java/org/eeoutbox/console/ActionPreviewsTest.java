@@ -96,6 +96,19 @@ class ActionPreviewsTest extends EmbeddedConsole {
     }
 
     @Test
+    void aTimelineMarksAReplayAlsoAtTheEndOfAPage() {
+        String marked = ".timeline li.published:contains(replay)";
+        assertThat(VIEWER.get(url(Query.TIMELINE)).html().select(marked)).isEmpty();
+        TABLES.publishAgain();
+
+        for (String limit : new String[] {"&limit=3", "&limit=4"}) {
+            assertThat(VIEWER.get(url(Query.TIMELINE) + limit).html().select(marked))
+                    .singleElement()
+                    .matches(item -> item.elementSiblingIndex() == 2, "is the later publication");
+        }
+    }
+
+    @Test
     void anErasureNamesTheChannelsThatItLeaves() {
         TABLES.sql("UPDATE outbox_published SET channel = 'mails'");
 
