@@ -1,7 +1,9 @@
 package org.eeoutbox.lab;
 
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** Finds jars of this JVM's class path for the processes that need them. */
 public final class Classpath {
@@ -21,6 +23,18 @@ public final class Classpath {
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(className + " is not on the class path; add its dependency", e);
         }
+    }
+
+    /**
+     * Where a resource comes from, for a jar that has no class.
+     *
+     * @param name the resource's name, without a leading slash
+     * @return the jar or directory that holds it
+     */
+    public static Path jarOfResource(String name) {
+        String url = Objects.requireNonNull(Classpath.class.getClassLoader().getResource(name), name)
+                .toString();
+        return Path.of(URI.create(url.substring(0, url.length() - name.length()).replaceAll("^jar:|!/$", "")));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
@@ -19,7 +20,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 
 /** The installed Chromium, used by keyboard only. Its paths are explicit, so Selenium downloads nothing. */
-final class Browser implements AutoCloseable {
+final class Browser implements Visitor {
 
     private static final int MAX_TABS = 60;
 
@@ -45,20 +46,38 @@ final class Browser implements AutoCloseable {
         open(console);
     }
 
-    void open(URI page) {
+    @Override
+    public void open(URI page) {
         driver.get(page.toString());
     }
 
-    String text(String selector) {
+    @Override
+    public void reload() {
+        driver.navigate().refresh();
+    }
+
+    @Override
+    public void keepOnlyCookie(String name) {
+        List<?> all = (List<?>) Objects.requireNonNull(
+                driver.executeCdpCommand("Storage.getCookies", Map.of()).get("cookies"));
+        List<?> kept = all.stream()
+                .filter(cookie -> name.equals(((Map<?, ?>) cookie).get("name")))
+                .toList();
+        driver.executeCdpCommand("Storage.clearCookies", Map.of());
+        driver.executeCdpCommand("Storage.setCookies", Map.of("cookies", kept));
+    }
+
+    @Override
+    public String text(String selector) {
         return (String) driver.executeScript("return document.querySelector(arguments[0]).innerText", selector);
     }
 
-    /** Follows the link or presses the button with this text. */
-    void activate(String text) {
+    @Override
+    public void activate(String text) {
         activate("innerText", text);
     }
 
-    /** The same for one whose text is ambiguous. */
+    /** Follows the link or presses the button with this label, if its text is ambiguous. */
     void activateLabelled(String label) {
         activate("ariaLabel", label);
     }
@@ -72,7 +91,8 @@ final class Browser implements AutoCloseable {
                 .until(() -> holds("!window.left && document.readyState === 'complete'"));
     }
 
-    void type(String field, String text) {
+    @Override
+    public void type(String field, String text) {
         tabTo("name", field);
         driver.switchTo().activeElement().sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
     }
@@ -82,7 +102,8 @@ final class Browser implements AutoCloseable {
         press(Keys.SPACE);
     }
 
-    void select(String label) {
+    @Override
+    public void select(String label) {
         tabTo("ariaLabel", label);
         press(Keys.SPACE);
     }
@@ -112,7 +133,7 @@ final class Browser implements AutoCloseable {
     private void tabTo(String property, String value) {
         for (int tabs = 0; !holds("document.activeElement[arguments[0]] === arguments[1]", property, value); tabs++) {
             assertThat(tabs)
-                    .as(() -> "Tabs to reach '" + value + "' in: " + text("main"))
+                    .as(() -> "Tabs to reach '" + value + "' in: " + text("body"))
                     .isLessThan(MAX_TABS);
             press(Keys.TAB);
         }

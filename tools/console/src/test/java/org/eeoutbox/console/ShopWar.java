@@ -27,6 +27,7 @@ import org.eeoutbox.console.shop.Payments;
 import org.eeoutbox.console.shop.Shop;
 import org.eeoutbox.console.shop.ShopTenants;
 import org.eeoutbox.console.shop.Warehouse;
+import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.War;
 
@@ -227,12 +228,27 @@ final class ShopWar {
                 .path();
     }
 
+    /** Has no login yet. Takes its jars from the class path, so that the smoke tier can build it. */
+    static War withoutRelay(Path path, String config) throws IOException {
+        War war = withConsole(War.create(path), "outbox.relay=off\n" + config)
+                .withLibrary(Classpath.jarOfResource("META-INF/outbox-orm.xml"));
+        for (String type : List.of(
+                Idempotent.class.getName(), Schema.class.getName(), "com.github.f4b6a3.uuid.UuidCreator")) {
+            war.withLibrary(Classpath.jar(type));
+        }
+        return war;
+    }
+
     private static War base(Path path, String libraries, String config) throws IOException {
         War war = War.create(path)
                 .withLibrariesOf(
                         Path.of("../../integration-tests/servers/quickstart/target/shop.war"),
-                        jar -> jar.matches(libraries))
-                .withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + config)
+                        jar -> jar.matches(libraries));
+        return withConsole(war, config);
+    }
+
+    private static War withConsole(War war, String config) throws IOException {
+        war.withResource("META-INF/microprofile-config.properties", "outbox.schema=create\n" + config)
                 .withResource("META-INF/persistence.xml", """
                         <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
                           <persistence-unit name="shop"><mapping-file>META-INF/outbox-orm.xml</mapping-file></persistence-unit>

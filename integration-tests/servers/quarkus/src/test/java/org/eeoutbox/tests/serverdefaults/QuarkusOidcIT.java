@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import org.eeoutbox.lab.MockOidcProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -62,7 +63,7 @@ class QuarkusOidcIT {
                 .add("quarkus-oidc");
         project.write("src/main/resources/application.properties", PROPERTIES);
         project.maven("package", "-Dmaven.test.skip");
-        provider = new MockOidcProvider();
+        provider = new MockOidcProvider("outbox-viewer");
         application = QuarkusProcess.start(project, List.of("quarkus.oidc.auth-server-url=" + provider.url()));
     }
 
@@ -118,7 +119,7 @@ class QuarkusOidcIT {
         "outbox-console/api/overview, customer, 403",
         "outbox-console/api/overview, outbox-viewer, 200"
     })
-    void aTokenNeedsTheRole(String path, String role, int status) throws GeneralSecurityException {
+    void aTokenNeedsTheRole(String path, String role, int status) {
         assertThat(status(path, provider.token(role))).isEqualTo(status);
     }
 

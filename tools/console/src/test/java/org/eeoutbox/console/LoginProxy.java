@@ -15,9 +15,9 @@ import org.apache.catalina.valves.ValveBase;
 import org.eeoutbox.operations.OutboxOperations;
 import org.jspecify.annotations.NullMarked;
 
-/** A console with one operator, whose login page is on another port and thus on another origin. */
+/** A console behind a proxy that logs its one operator in. The login page is on another port, and thus on another origin. */
 @NullMarked
-final class SingleSignOn implements AutoCloseable {
+final class LoginProxy implements AutoCloseable {
 
     static final String LOGIN_BUTTON = "Log in";
 
@@ -30,7 +30,7 @@ final class SingleSignOn implements AutoCloseable {
     private volatile String appended = "";
     private volatile String requested = "/";
 
-    SingleSignOn() {
+    LoginProxy() {
         tomcat.setSilent(true);
         tomcat.setBaseDir("target/tomcat-sso");
         tomcat.setConnector(console);

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebDriverException;
 
-/** The session ends while a page is open, and the login is on another origin. Needs Chromium, like {@link PayaraIT}. */
+/** A proxy's session ends while a page is open. {@link SingleSignOnContract} has the servers' own logins. Needs Chromium. */
 @NullMarked
-class SingleSignOnIT extends EmbeddedConsole {
+class LoginProxyIT extends EmbeddedConsole {
 
     @AutoClose
-    private final SingleSignOn sso = new SingleSignOn();
+    private final LoginProxy proxy = new LoginProxy();
 
     @AutoClose
     private final Browser browser = new Browser();
@@ -22,7 +22,7 @@ class SingleSignOnIT extends EmbeddedConsole {
     void aSearchContinuesAfterTheLogin() {
         open("audit");
         browser.type("id", Tables.POISON.toString());
-        sso.endSession();
+        proxy.endSession();
 
         browser.activate("Find");
         logIn();
@@ -34,7 +34,7 @@ class SingleSignOnIT extends EmbeddedConsole {
     @Test
     void anActionRunsOnlyWhenItIsConfirmedAgainAfterTheLogin() {
         fillInPause();
-        sso.endSession();
+        proxy.endSession();
 
         browser.activate("Pause");
         logIn();
@@ -47,8 +47,8 @@ class SingleSignOnIT extends EmbeddedConsole {
 
     @Test
     void anActionsFormIgnoresTheParametersThatTheLoginAppends() {
-        sso.append("code=1&state=2&session_state=3&iss=4");
-        sso.endSession();
+        proxy.append("code=1&state=2&session_state=3&iss=4");
+        proxy.endSession();
 
         open(pause());
         logIn();
@@ -65,7 +65,7 @@ class SingleSignOnIT extends EmbeddedConsole {
         browser.select(browser.strings("[document.querySelector('[name=ids]').ariaLabel]")
                 .get(0));
         browser.type("reason", "OPS-1");
-        sso.endSession();
+        proxy.endSession();
 
         browser.activate("Discard selected");
         logIn();
@@ -79,8 +79,8 @@ class SingleSignOnIT extends EmbeddedConsole {
     @Test
     void aPostThatReturnsFromTheOtherOriginFailsTheCsrfCheck() {
         fillInPause();
-        sso.renewSessionsSilently();
-        sso.endSession();
+        proxy.renewSessionsSilently();
+        proxy.endSession();
 
         browser.activate("Pause");
 
@@ -91,7 +91,7 @@ class SingleSignOnIT extends EmbeddedConsole {
     @Test
     void theOverviewsRefreshLeadsToTheLogin() {
         open("");
-        sso.endSession();
+        proxy.endSession();
 
         logIn();
 
@@ -100,7 +100,7 @@ class SingleSignOnIT extends EmbeddedConsole {
     }
 
     private void open(String page) {
-        browser.open(sso.console().resolve(page));
+        browser.open(proxy.console().resolve(page));
     }
 
     private static String pause() {
@@ -117,7 +117,7 @@ class SingleSignOnIT extends EmbeddedConsole {
                 .atMost(ServerContract.TIMEOUT)
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
                 .until(() -> browser.holds(
-                        "location.origin === arguments[0] && document.readyState === 'complete'", sso.loginOrigin()));
-        browser.activate(SingleSignOn.LOGIN_BUTTON);
+                        "location.origin === arguments[0] && document.readyState === 'complete'", proxy.loginOrigin()));
+        browser.activate(LoginProxy.LOGIN_BUTTON);
     }
 }

@@ -1,0 +1,31 @@
+package org.eeoutbox.console;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.eeoutbox.lab.AppServer;
+import org.eeoutbox.lab.Classpath;
+import org.eeoutbox.lab.OpenLiberty;
+import org.jspecify.annotations.NullMarked;
+
+@NullMarked
+class LibertySingleSignOnIT extends SingleSignOnContract {
+
+    @Override
+    List<LoginWar> logins() {
+        return List.of(LoginWar.OPENID, LoginWar.OPENID_WITH_CONSTRAINT, LoginWar.FORM, LoginWar.SERVLET_FORM);
+    }
+
+    @Override
+    AppServer start(Path directory, List<Path> wars) throws IOException {
+        OpenLiberty server = OpenLiberty.in(directory)
+                .serverXml(Files.readString(ShopWar.EXAMPLE.resolve("server.xml"))
+                        .replace("</server>", Manual.CONSOLE.block("<basicRegistry>") + "</server>"))
+                .file("h2.jar", Classpath.jar("org.h2.Driver"));
+        for (Path war : wars) {
+            server.deploy(war);
+        }
+        return server.start();
+    }
+}

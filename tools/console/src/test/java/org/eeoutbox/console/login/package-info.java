@@ -1,0 +1,5 @@
+/** Applications that have only a login, the console and some quarantined events. */
+@NullMarked
+package org.eeoutbox.console.login;
+
+import org.jspecify.annotations.NullMarked;
