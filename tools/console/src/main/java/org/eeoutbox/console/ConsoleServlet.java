@@ -47,12 +47,12 @@ public class ConsoleServlet extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1);
         String assetType = Resources.assetType(path);
-        if (assetType == null && challenge(request, response)) {
+        boolean api = path.startsWith(API);
+        Exchange exchange = new Exchange(request, response);
+        if (assetType == null && (movesQueryBeforeLogin(exchange) || challenge(request, response))) {
             return;
         }
         HEADERS.forEach(response::setHeader);
-        Exchange exchange = new Exchange(request, response);
-        boolean api = path.startsWith(API);
         Frontend frontend = api ? new JsonApi(backend, exchange) : new Pages(backend, exchange, dashboards, privileges);
         try {
             if (assetType != null) {
@@ -69,6 +69,17 @@ public class ConsoleServlet extends HttpServlet {
         if (request.getMethod().equals("POST")) {
             dashboards.clear();
         }
+    }
+
+    /** Sends a page's query into its path, where the login cannot lose it, and returns whether it has done so. */
+    private static boolean movesQueryBeforeLogin(Exchange exchange) {
+        PageAddress address = PageAddress.of(exchange.request);
+        boolean moves =
+                exchange.request.getMethod().equals("GET") && address.hasMovableQuery() && !address.isLoginResponse();
+        if (moves) {
+            exchange.redirect(303, address.location());
+        }
+        return moves;
     }
 
     /**

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -24,17 +23,18 @@ final class Csrf {
     private Csrf() {}
 
     /** The token for forms, which must match a cookie that other sites cannot read. */
-    static String token(HttpServletRequest request, HttpServletResponse response) {
-        return cookie(request).orElseGet(() -> {
+    static String token(Exchange exchange) {
+        return cookie(exchange.request).orElseGet(() -> {
             byte[] random = new byte[32];
             RANDOM.nextBytes(random);
             String token = HexFormat.of().formatHex(random);
-            response.addHeader(
-                    "Set-Cookie",
-                    cookieName(request) + "=" + token + "; Path=/; HttpOnly; SameSite=Lax"
-                            + (request.isSecure() ? "; Secure" : ""));
+            exchange.setCookie(cookieName(exchange.request) + "=" + token);
             return token;
         });
+    }
+
+    static boolean hasCookie(HttpServletRequest request) {
+        return cookie(request).isPresent();
     }
 
     static void checkForm(HttpServletRequest request, @Nullable String token) {

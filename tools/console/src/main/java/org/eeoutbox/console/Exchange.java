@@ -49,6 +49,17 @@ final class Exchange {
         }
     }
 
+    /** Takes the cookie's name and value, and any further attributes. */
+    void setCookie(String cookie) {
+        response.addHeader(
+                "Set-Cookie", cookie + "; Path=/; HttpOnly; SameSite=Lax" + (request.isSecure() ? "; Secure" : ""));
+    }
+
+    void redirect(int status, String location) {
+        response.setHeader("Location", location);
+        write(status, "text/html", "");
+    }
+
     boolean hasStarted() {
         return out != null;
     }

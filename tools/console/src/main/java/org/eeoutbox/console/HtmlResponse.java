@@ -17,7 +17,7 @@ final class HtmlResponse {
 
     HtmlResponse(Exchange exchange) {
         this.exchange = exchange;
-        this.base = exchange.request.getServletContext().getContextPath() + exchange.request.getServletPath();
+        this.base = PageAddress.of(exchange.request).base();
         put("base", base);
         put("release", RELEASE);
         put("user", exchange.user().orElse(null));
@@ -27,6 +27,7 @@ final class HtmlResponse {
         put("dashboard", null);
         put("missingPrivileges", null);
         put("sequenceNote", null);
+        put("unfiltered", false);
         put("storeQuery", "");
         put("storeAnd", "");
     }
@@ -50,13 +51,12 @@ final class HtmlResponse {
 
     /** Leads to another page of the same store. */
     void redirect(String path, String query) {
-        exchange.response.setHeader("Location", base + "/" + path + "?" + model.get("storeAnd") + query);
-        exchange.write(303, "text/html", "");
+        exchange.redirect(303, PageAddress.format(base + "/" + path, model.get("storeAnd") + query));
     }
 
     void append(int status, String template) {
         String header = exchange.hasStarted() ? "" : Templates.render("header", model);
-        exchange.write(status, "text/html", header + Templates.render(template, model));
+        exchange.write(status, "text/html", PageAddress.rewriteLinks(header + Templates.render(template, model)));
     }
 
     void finish(int status, String template) {

@@ -2,7 +2,6 @@ package org.eeoutbox.console;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,9 @@ import org.eeoutbox.spi.Tenants;
 
 /** The HTML routes. */
 final class Pages implements Frontend {
+
+    /** The filter form's name for {@code state}. In a query, that name would keep OpenID Connect from starting a login. */
+    private static final String STATE_FIELD = "eventState";
 
     private final Backend backend;
     private final Exchange exchange;
@@ -35,20 +37,32 @@ final class Pages implements Frontend {
 
     @Override
     public void serve(String path) throws IOException {
-        ConsoleRoute route = path.isEmpty() ? Query.OVERVIEW : ConsoleRoute.at(path);
+        PageAddress requested = PageAddress.of(exchange.request);
+        ConsoleRoute route = requested.page().isEmpty() ? Query.OVERVIEW : ConsoleRoute.at(requested.page());
         html.put("page", route.path());
-        if (route instanceof Query query) {
-            show(query);
+        Optional<SubmitTicket> ticket = SubmitTicket.in(requested);
+        PageAddress address =
+                ticket.map(used -> requested.without(used.parameter())).orElse(requested);
+        boolean redeemed = ticket.isPresent() && ticket.get().redeem(exchange);
+        if (exchange.request.getMethod().equals("GET") && (ticket.isPresent() || address.hasMovableQuery())) {
+            // Neither a used ticket nor a login's response may stay in the address bar, to be reloaded.
+            exchange.redirect(303, address.location());
+        } else if (route instanceof Query query) {
+            show(query, address);
         } else {
-            act((OperatorAction) route);
+            // Without cookies, each new ticket would fail too. The CSRF check rejects that request and names the cause.
+            boolean withoutCookies = ticket.isPresent() && !Csrf.hasCookie(exchange.request);
+            act((OperatorAction) route, address, redeemed || withoutCookies);
         }
     }
 
-    private void show(Query query) {
+    private void show(Query query, PageAddress address) {
         exchange.allow("GET", "HEAD");
-        // A login's redirect may append parameters of its own.
-        Parameters given =
-                new Parameters(RequestReader.query(exchange.request)).only(String.join(" ", query.parameters()));
+        Parameters sent = new Parameters(RequestReader.query(address.parameters()));
+        Parameters given = sent.optional(STATE_FIELD)
+                .map(state -> sent.with("state", state))
+                .orElse(sent)
+                .only(String.join(" ", query.parameters()));
         if (query == Query.SEARCH) {
             search(given, 200);
             return;
@@ -60,8 +74,8 @@ final class Pages implements Frontend {
         html.put("searched", in.state());
         html.put(
                 "filters",
-                in.only(ConsoleRoute.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))
-                        .query());
+                BulkScope.query(
+                        in.only(ConsoleRoute.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))));
         html.put(
                 "listQuery",
                 in.only("state id limit includeParked " + ConsoleRoute.FILTERS).query());
@@ -110,7 +124,7 @@ final class Pages implements Frontend {
         html.put("suggestions", Suggestions.of(store.operations, all, dashboards.get(storeName(in), store)));
         if (exchange.isOperator() && all.state() == EventState.QUARANTINED) {
             html.put("selectable", true);
-            html.put("csrf", Csrf.token(exchange.request, exchange.response));
+            html.put("csrf", Csrf.token(exchange));
         }
     }
 
@@ -173,27 +187,37 @@ final class Pages implements Frontend {
         }
     }
 
-    private void act(OperatorAction action) throws IOException {
+    private void act(OperatorAction action, PageAddress address, boolean hasTicket) throws IOException {
         exchange.requireOperator();
         exchange.allow("GET", "HEAD", "POST");
-        html.put("csrf", Csrf.token(exchange.request, exchange.response));
-        if (exchange.request.getMethod().equals("POST")) {
-            Map<String, String> values = RequestReader.form(exchange.request);
-            Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
-            html.put("expected", values.remove("expected"));
-            Optional<Instant> shownAt = new Parameters(values).time(SubmittedForm.FIELD);
-            html.put(SubmittedForm.FIELD, values.remove(SubmittedForm.FIELD));
-            Parameters in = new Parameters(values).checkedFor(action);
-            Backend store = new StoreChoice(backend, html).choose(action, in);
-            new ActionPages(store, html, action).submit(in, shownAt);
+        html.put("csrf", Csrf.token(exchange));
+        if (!exchange.request.getMethod().equals("POST")) {
+            ask(action, new Parameters(RequestReader.query(address.parameters())));
+            return;
+        }
+        // Also read before a redirect, which a client may miss while it is still sending.
+        Map<String, String> values = RequestReader.form(exchange.request, address);
+        if (hasTicket) {
+            submit(action, values);
         } else {
-            ask(action);
+            String ticket = SubmitTicket.issue(exchange).parameter();
+            exchange.redirect(307, address.location(address.parameters() + "&" + ticket));
         }
     }
 
+    private void submit(OperatorAction action, Map<String, String> values) {
+        Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
+        html.put("expected", values.remove("expected"));
+        Optional<Instant> shownAt = new Parameters(values).time(SubmittedForm.FIELD);
+        html.put(SubmittedForm.FIELD, values.remove(SubmittedForm.FIELD));
+        Parameters in = checked(action, new Parameters(values));
+        Backend store = new StoreChoice(backend, html).choose(action, in);
+        new ActionPages(store, html, action).submit(in, shownAt);
+    }
+
     /** Shows an action's form. A POST that a login has interrupted also returns here, without its fields. */
-    private void ask(OperatorAction action) {
-        Parameters in = new Parameters(withoutLoginResponse(RequestReader.query(exchange.request))).checkedFor(action);
+    private void ask(OperatorAction action, Parameters given) {
+        Parameters in = checked(action, given);
         Backend store = new StoreChoice(backend, html).choose(action, in);
         if (action.parameters().contains(Selection.FIELD)
                 && in.optional(Selection.FIELD).isEmpty()) {
@@ -204,15 +228,10 @@ final class Pages implements Frontend {
         new ActionPages(store, html, action).ask(in);
     }
 
-    /** Removes what an OpenID Connect login may append. Any other unknown parameter could be a misspelt filter, and is rejected. */
-    private static Map<String, String> withoutLoginResponse(Map<String, String> query) {
-        Map<String, String> own = new LinkedHashMap<>(query);
-        if (own.remove("code") != null) {
-            own.remove("state");
-        }
-        own.remove("session_state");
-        own.remove("iss");
-        return own;
+    private Parameters checked(OperatorAction action, Parameters given) {
+        Parameters in = BulkScope.checked(action, given);
+        html.put("unfiltered", given.flag("all") && !BulkScope.hasFilter(given));
+        return in;
     }
 
     @Override

@@ -24,7 +24,10 @@ final class RequestReader {
     private RequestReader() {}
 
     static Map<String, String> query(HttpServletRequest request) {
-        String query = Objects.requireNonNullElse(request.getQueryString(), "");
+        return query(Objects.requireNonNullElse(request.getQueryString(), ""));
+    }
+
+    static Map<String, String> query(String query) {
         if (query.length() > MAX_QUERY) {
             throw new HttpError(414, "The query string is longer than 8 KiB.");
         }
@@ -42,12 +45,13 @@ final class RequestReader {
         return values;
     }
 
-    static Map<String, String> form(HttpServletRequest request) throws IOException {
-        Map<String, String> values = query(request);
+    static Map<String, String> form(HttpServletRequest request, PageAddress address) throws IOException {
+        Map<String, String> values = query(address.parameters());
         Map<String, String> fields = decode(body(request));
         if (fields.isEmpty()) {
             // A filter or login mechanism that asked for a parameter has consumed the body.
-            request.getParameterMap()
+            // A request that Soteria has restored has no map.
+            Objects.requireNonNullElse(request.getParameterMap(), Map.<String, String[]>of())
                     .forEach((name, all) -> fields.put(
                             name, name.equals(Selection.FIELD) ? String.join(",", all) : asUtf8(request, all[0])));
             fields.keySet().removeAll(values.keySet());

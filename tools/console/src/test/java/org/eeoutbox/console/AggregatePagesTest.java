@@ -48,7 +48,7 @@ class AggregatePagesTest extends EmbeddedConsole {
 
         Reply page = search(VIEWER, text);
 
-        assertThat(page.response().uri()).hasPath("/shop/ops/aggregate");
+        assertThat(page.response().uri().getPath()).startsWith("/shop/ops/aggregate/");
         assertThat(states(page)).containsExactly("billing quarantined", "shipping processed");
         assertThat(page.html().select(".summary").text()).isEqualTo("billing 1 quarantined shipping 1 processed");
         assertThat(page.text()).contains("5 attempts", "at Billing.bill " + Tables.MARKUP);
@@ -63,7 +63,7 @@ class AggregatePagesTest extends EmbeddedConsole {
 
         for (String text : List.of(id, id.replace("-", ""), "urn:uuid:" + id, Tables.POISON.toString())) {
             Reply page = search(VIEWER, text);
-            assertThat(page.response().uri()).as(text).hasPath("/shop/ops/event");
+            assertThat(page.response().uri().getPath()).as(text).startsWith("/shop/ops/event/");
             assertThat(states(page)).containsExactly("billing quarantined", "shipping processed");
         }
     }
@@ -98,7 +98,7 @@ class AggregatePagesTest extends EmbeddedConsole {
     void theEventsPageTakesAnAggregatesIdToo() {
         parkOrder42();
 
-        assertThat(VIEWER.get("event?id=42").response().uri()).hasPath("/shop/ops/aggregate");
+        assertThat(VIEWER.get("event?id=42").response().uri().getPath()).startsWith("/shop/ops/aggregate/");
         assertThat(VIEWER.get("event?id=43").text()).contains("Nothing has the ID");
         assertThat(VIEWER.get("api/event?id=42").status()).isEqualTo(404);
     }

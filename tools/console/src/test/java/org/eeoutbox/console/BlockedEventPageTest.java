@@ -16,7 +16,7 @@ class BlockedEventPageTest extends EmbeddedConsole {
                         .html()
                         .expectFirst("a:contains(Another event)")
                         .attr("href"))
-                .endsWith("event?id=" + Tables.POISON);
+                .endsWith("event/id=" + Tables.POISON);
         assertThat(VIEWER.get("api/" + SUCCESSOR).json().getInt("blockerSequence"))
                 .isEqualTo(2);
     }

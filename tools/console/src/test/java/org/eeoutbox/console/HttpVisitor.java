@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 final class HttpVisitor implements Visitor {
 
     private final Connection session =
-            Jsoup.newSession().ignoreHttpErrors(true).timeout((int) ServerContract.TIMEOUT.toMillis());
+            Jsoup.newSession().ignoreContentType(true).ignoreHttpErrors(true).timeout((int) ServerContract.TIMEOUT.toMillis());
     private Document page = new Document("");
 
     @Override

@@ -28,7 +28,7 @@ class LoginProxyIT extends EmbeddedConsole {
         logIn();
 
         assertThat(browser.strings("[location.pathname + location.search]"))
-                .containsExactly("/shop/ops/event?id=" + Tables.POISON);
+                .containsExactly("/shop/ops/event/id=" + Tables.POISON);
     }
 
     @Test

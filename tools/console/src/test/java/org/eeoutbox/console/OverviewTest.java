@@ -58,7 +58,7 @@ class OverviewTest extends EmbeddedConsole {
         assertThat(page.select("tr:has(.bad) .ok")).isEmpty();
         assertThat(page.select(".notice.bad:not([hidden])").text()).startsWith("15 quarantined events");
         assertThat(page.select("td a.bad").eachAttr("href")).hasSize(2).allSatisfy(link -> {
-            assertThat(link).doesNotContain("%40");
+            assertThat(link).doesNotContain("~40");
             assertThat(VIEWER.get(link).html().select("tbody tr")).hasSize(15);
         });
     }

@@ -98,7 +98,7 @@ class ReloadTest extends EmbeddedConsole {
 
     @Test
     void aReloadedBulkActionSparesAnEventThatHasFailedAgain() {
-        Reply form = lastForm("republish-all", REASON);
+        Reply form = lastForm("republish-all?all=true", REASON);
         OPERATOR.submit(form, REASON);
         TABLES.reset();
         TABLES.sql("UPDATE outbox_quarantine SET occurred_at = '2020-01-01T00:00:00Z'");

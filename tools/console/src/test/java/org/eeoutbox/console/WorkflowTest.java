@@ -128,7 +128,7 @@ class WorkflowTest extends EmbeddedConsole {
     @Test
     void aBulkActionCountsFirstReportsProgressAndSparesLaterEvents() {
         TABLES.quarantineUnordered(119);
-        Reply preview = OPERATOR.submit(OPERATOR.get("discard-all"), REASON);
+        Reply preview = OPERATOR.submit(OPERATOR.get("discard-all?all=true"), REASON);
         assertThat(preview.text()).contains("would affect 120 of 120");
         assertThat(TABLES.audited()).isEmpty();
 
