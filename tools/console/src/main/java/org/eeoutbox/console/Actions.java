@@ -140,7 +140,7 @@ record Actions(Backend backend) {
     }
 
     private static EventCriteria quarantined(Parameters in) {
-        if (!in.flag("all") && in.only(ConsoleRoute.FILTERS).values().isEmpty()) {
+        if (!in.flag("all") && !BulkScope.hasFilter(in)) {
             throw HttpError.badRequest("Give a filter, or set 'all' to true.");
         }
         return in.criteria(EventState.QUARANTINED);

@@ -27,11 +27,16 @@ final class BulkScope {
             values.remove(ALL);
         }
         Parameters checked = new Parameters(values).checkedFor(action);
-        if (!hasFilter(in) && !in.flag(ALL)) {
+        if (!hasFilter(in) && !isUnfiltered(in)) {
             throw HttpError.badRequest("This address has no filter, so it selects no events. A login may have removed"
                     + " the filter. Choose the events again under Events.");
         }
         return checked;
+    }
+
+    /** Whether the parameters select all events on purpose. */
+    static boolean isUnfiltered(Parameters in) {
+        return !hasFilter(in) && in.flag(ALL);
     }
 
     static boolean hasFilter(Parameters in) {

@@ -99,8 +99,8 @@ record PageAddress(String base, String page, List<String> inPath, List<String> i
                 ? Stream.empty()
                 : inQuery.stream()
                         .filter(APPENDED_BY_LOGIN.asMatchPredicate().negate())
-                        .filter(parameter ->
-                                !afterLogin || !LOGIN_RESPONSE.matcher(parameter).matches());
+                        .filter(parameter -> !afterLogin
+                                || !LOGIN_RESPONSE.matcher(parameter).matches());
         return Stream.concat(inPath.stream(), own).collect(joining("&"));
     }
 

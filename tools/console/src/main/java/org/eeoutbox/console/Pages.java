@@ -230,7 +230,7 @@ final class Pages implements Frontend {
 
     private Parameters checked(OperatorAction action, Parameters given) {
         Parameters in = BulkScope.checked(action, given);
-        html.put("unfiltered", given.flag("all") && !BulkScope.hasFilter(given));
+        html.put("unfiltered", BulkScope.isUnfiltered(given));
         return in;
     }
 

@@ -52,7 +52,8 @@ class AddressTest extends EmbeddedConsole {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"discard-all", "republish-all", "replay", "retry-all", "retry-failed", "discard-unpublished"})
+    @ValueSource(
+            strings = {"discard-all", "republish-all", "replay", "retry-all", "retry-failed", "discard-unpublished"})
     void aLostFilterSelectsNothing(String action) {
         Reply form = OPERATOR.get(action);
         Reply preview = OPERATOR.send(OPERATOR.form(action, Map.of("csrf", token(), "reason", "r", "dryRun", "true")));
@@ -64,7 +65,11 @@ class AddressTest extends EmbeddedConsole {
     }
 
     @ParameterizedTest
-    @CsvSource({"quarantined, Discard all, discard", "quarantined, Retry all, republish", "published, Replay all, replay"})
+    @CsvSource({
+        "quarantined, Discard all, discard",
+        "quarantined, Retry all, republish",
+        "published, Replay all, replay"
+    })
     void aListWithoutAFilterStillActsOnAllItsEvents(String state, String button, String audited) {
         Reply form = follow("events?state=" + state, button);
 

@@ -19,8 +19,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class HttpVisitor implements Visitor {
 
-    private final Connection session =
-            Jsoup.newSession().ignoreContentType(true).ignoreHttpErrors(true).timeout((int) ServerContract.TIMEOUT.toMillis());
+    private final Connection session = Jsoup.newSession()
+            .ignoreContentType(true)
+            .ignoreHttpErrors(true)
+            .timeout((int) ServerContract.TIMEOUT.toMillis());
     private Document page = new Document("");
 
     @Override

@@ -69,14 +69,16 @@ enum LoginWar {
         War war = ShopWar.withoutRelay(directory.resolve(contextRoot() + ".war"), "login.provider=" + provider.url())
                 .withClass(Quarantine.class)
                 .withFile("login.html", LOGIN_PAGE.formatted(contextRoot(), Client.PASSWORD));
-        War withLogin = switch (this) {
-            case OPENID -> withOpenId(war);
-            case OPENID_WITH_CONSTRAINT -> constrained(withOpenId(war), "");
-            case FORM -> war.withClass(FormLogin.class).withClass(Operators.class);
-            case SERVLET_FORM -> constrained(war, FORM_CONFIG);
-            case WILDFLY_OIDC ->
-                constrained(war, OIDC_CONFIG).withFile("WEB-INF/oidc.json", OIDC_JSON.formatted(provider.url()));
-        };
+        War withLogin =
+                switch (this) {
+                    case OPENID -> withOpenId(war);
+                    case OPENID_WITH_CONSTRAINT -> constrained(withOpenId(war), "");
+                    case FORM -> war.withClass(FormLogin.class).withClass(Operators.class);
+                    case SERVLET_FORM -> constrained(war, FORM_CONFIG);
+                    case WILDFLY_OIDC ->
+                        constrained(war, OIDC_CONFIG)
+                                .withFile("WEB-INF/oidc.json", OIDC_JSON.formatted(provider.url()));
+                };
         return withLogin.path();
     }
 

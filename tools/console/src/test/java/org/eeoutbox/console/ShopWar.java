@@ -232,8 +232,8 @@ final class ShopWar {
     static War withoutRelay(Path path, String config) throws IOException {
         War war = withConsole(War.create(path), "outbox.relay=off\n" + config)
                 .withLibrary(Classpath.jarOfResource("META-INF/outbox-orm.xml"));
-        for (String type : List.of(
-                Idempotent.class.getName(), Schema.class.getName(), "com.github.f4b6a3.uuid.UuidCreator")) {
+        for (String type :
+                List.of(Idempotent.class.getName(), Schema.class.getName(), "com.github.f4b6a3.uuid.UuidCreator")) {
             war.withLibrary(Classpath.jar(type));
         }
         return war;

@@ -38,8 +38,11 @@ class TenantPagesTest extends EmbeddedConsole {
         assertThat(page.select("header option[selected]").val()).isEqualTo(MARKUP);
         page.select("[aria-label=Stores], .skip, [href$=openapi.json], form:has(select[name=store])")
                 .remove();
-        assertThat(page.select("a").eachAttr("href")).isNotEmpty().allMatch(link -> link.contains(PageAddress.format("", IN_STORE)));
-        assertThat(page.select("form[method=post]").eachAttr("action")).allMatch(url -> url.contains(PageAddress.format("", IN_STORE)));
+        assertThat(page.select("a").eachAttr("href"))
+                .isNotEmpty()
+                .allMatch(link -> link.contains(PageAddress.format("", IN_STORE)));
+        assertThat(page.select("form[method=post]").eachAttr("action"))
+                .allMatch(url -> url.contains(PageAddress.format("", IN_STORE)));
         assertThat(page.select("form:not([method=post])"))
                 .allMatch(form -> form.select("[name=store]").val().equals(MARKUP));
     }
