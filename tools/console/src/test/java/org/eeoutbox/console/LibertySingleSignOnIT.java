@@ -12,6 +12,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 class LibertySingleSignOnIT extends SingleSignOnContract {
 
+    /** Without one, Liberty's OpenID Connect client does not start, even for a provider without TLS. */
+    private static final String KEY_STORE = "<keyStore id='defaultKeyStore' password='test-password'/>";
+
     @Override
     List<LoginWar> logins() {
         return List.of(LoginWar.OPENID, LoginWar.OPENID_WITH_CONSTRAINT, LoginWar.FORM, LoginWar.SERVLET_FORM);
@@ -21,7 +24,7 @@ class LibertySingleSignOnIT extends SingleSignOnContract {
     AppServer start(Path directory, List<Path> wars) throws IOException {
         OpenLiberty server = OpenLiberty.in(directory)
                 .serverXml(Files.readString(ShopWar.EXAMPLE.resolve("server.xml"))
-                        .replace("</server>", Manual.CONSOLE.block("<basicRegistry>") + "</server>"))
+                        .replace("</server>", Manual.CONSOLE.block("<basicRegistry>") + KEY_STORE + "</server>"))
                 .file("h2.jar", Classpath.jar("org.h2.Driver"));
         for (Path war : wars) {
             server.deploy(war);
