@@ -20,6 +20,20 @@ class LibertySingleSignOnIT extends SingleSignOnContract {
         return List.of(LoginWar.OPENID, LoginWar.OPENID_WITH_CONSTRAINT, LoginWar.FORM, LoginWar.SERVLET_FORM);
     }
 
+    /** Liberty fails to restore an empty parameter (OriginalResourceRequest), and answers 403 before the console runs. */
+    @Override
+    List<LoginWar> loginsThatTakeEmptyParameters() {
+        return logins().stream()
+                .filter(login -> login != LoginWar.OPENID_WITH_CONSTRAINT)
+                .toList();
+    }
+
+    /** Liberty's OpenID Connect rejects such a request with CWWKS2409E, even without a constraint. */
+    @Override
+    List<LoginWar> loginsThatPassStateToTheConsole() {
+        return List.of(LoginWar.FORM);
+    }
+
     @Override
     AppServer start(Path directory, List<Path> wars) throws IOException {
         OpenLiberty server = OpenLiberty.in(directory)

@@ -88,7 +88,7 @@ abstract class SingleSignOnContract {
     }
 
     @ParameterizedTest
-    @MethodSource("logins")
+    @MethodSource("loginsThatTakeEmptyParameters")
     void theFilterFormLeadsToTheLogin(LoginWar login) {
         begin(login, "events");
         endSession();
@@ -100,7 +100,7 @@ abstract class SingleSignOnContract {
     }
 
     @ParameterizedTest
-    @MethodSource("loginsWithoutConstraint")
+    @MethodSource("loginsThatPassStateToTheConsole")
     void anAddressWithAQueryLeadsToItsList(LoginWar login) {
         endSession();
 
@@ -173,7 +173,11 @@ abstract class SingleSignOnContract {
         assertThat(operator.text("body")).contains("8 quarantined events");
     }
 
-    List<LoginWar> loginsWithoutConstraint() {
+    List<LoginWar> loginsThatTakeEmptyParameters() {
+        return logins();
+    }
+
+    List<LoginWar> loginsThatPassStateToTheConsole() {
         return logins().stream().filter(login -> !login.hasConstraint()).toList();
     }
 
