@@ -130,7 +130,7 @@ class ConsumerPagesTest extends EmbeddedConsole {
         Reply page = VIEWER.get(event);
         assertThat(page.text()).contains("It fails.").doesNotContain("no record of a consumer");
         assertThat(VIEWER.get(page.html()
-                                .expectFirst("main a[href*=/aggregate?]")
+                                .expectFirst("main a[href*=/aggregate/]")
                                 .absUrl("href"))
                         .text())
                 .containsOnlyOnce("It fails.");
