@@ -57,7 +57,9 @@ public interface NodeDirectory {
     Map<UUID, Entry> read(Set<UUID> nodes);
 
     /**
-     * Reads the consumers that no release of their application has removed, and no operator has forgotten.
+     * Reads the consumers that no release of their application has removed, and no operator has forgotten. A consumer counts as
+     * removed if a node of the same application reads its channel without it, or has started later and reads another of its channels.
+     * An application is known by its source, or else by its deployment's name without a version.
      *
      * @return for each, the last node that has reported it, without its other consumers
      */

@@ -36,6 +36,10 @@ import org.eeoutbox.spi.broker.KnownAttributes;
  * Compares the keys under {@code mp.messaging} with those that the outbox's channels and connectors read. Each prefix
  * gets a rule, and a key is fine if any rule that applies accepts it: a variable's name does not show where the channel's
  * name ends. An instance serves one plan.
+ *
+ * <p>These are not checked: keys of inactive profiles, of disabled channels, and of channels that only Reactive Messaging uses;
+ * attributes of a connector whose binding does not list them; and in the test kit, all attributes of connectors. If a plug-in may
+ * read a Kafka channel's attributes, or the server hides the connector's class, only misspellings and switches are reported.
  */
 public final class KeyAudit {
 

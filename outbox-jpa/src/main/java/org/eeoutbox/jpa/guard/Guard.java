@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The guards that reach a server's or a library's private names by reflection. A name is a class, and after a {@code #} the
  * fields and methods that it must declare or inherit; {@code |} separates alternatives. A class may be visible only to one that is
- * named before it. docs/reference/guards.md lists the same guards.
+ * named before it.
  */
 enum Guard {
     PAYARA_ENLISTMENT(

@@ -2,15 +2,11 @@ package org.eeoutbox.jpa.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.ResourceBundle;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,15 +74,6 @@ class GuardTest {
         }
 
         assertThat(warnings).anySatisfy(warning -> assertThat(warning).contains(guard.name(), name, guard.advice));
-    }
-
-    @Test
-    void theManualListsEveryGuard() throws IOException {
-        assertThat(Pattern.compile("`([A-Z]+_[A-Z_]+)` ?[|,]")
-                        .matcher(Files.readString(Path.of("../docs/reference/guards.md")))
-                        .results()
-                        .map(found -> Guard.valueOf(found.group(1))))
-                .containsExactlyInAnyOrder(Guard.values());
     }
 
     private static ClassLoader without(String prefix) {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.eeoutbox.relay.delivery.isolation.PoolReserve.Room;
 
 /**
- * Decides whether a call on one channel may begin. {@link #decide} applies "The rules" of {@code docs/topics/isolation.md}, and each
+ * Decides whether a call on one channel may begin. {@link #decide} applies "The rules of admission" of {@code contributing/internals.md}, and each
  * check is a method that names its rule's number. Thread-safe; this object's lock also guards the channel's
  * {@link ConsumerIsolation}s.
  *

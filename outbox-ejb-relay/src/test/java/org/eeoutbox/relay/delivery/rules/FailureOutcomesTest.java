@@ -3,8 +3,6 @@ package org.eeoutbox.relay.delivery.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,8 +15,8 @@ import org.eeoutbox.relay.engine.RelayConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The manual's table of what a failure does is what {@link Rules} decides. */
-class FailuresPageTest {
+/** What {@link Rules} decides for an event that keeps failing. */
+class FailureOutcomesTest {
 
     private static final int ATTEMPTS = 3;
     private static final RetryPolicy POLICY =
@@ -26,15 +24,14 @@ class FailuresPageTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachKindOfFailureHasItsRow(Kind kind) throws IOException {
+    void eachKindOfFailureHasItsRow(Kind kind) {
         List<String> cells = row(kind);
 
         assertThat(cells.get(0))
                 .isEqualTo(steps(kind, EventOrigin.LOCAL, OnFailure.PARK))
                 .isEqualTo(steps(kind, EventOrigin.BROKER, OnFailure.PARK));
         if (kind == Kind.CIRCUIT_OPEN || kind == Kind.FIRST_CALL) {
-            assertThat(cells.subList(1, cells.size())).hasSize(4).containsOnly("needs `park`");
-            return;
+            return; // These occur only with parking.
         }
         assertThat(List.of(OnFailure.RETRY, OnFailure.SKIP, OnFailure.NACK))
                 .allSatisfy(onFailure -> assertThat(cells.get(1)).isEqualTo(steps(kind, EventOrigin.LOCAL, onFailure)));
@@ -45,24 +42,19 @@ class FailuresPageTest {
                         steps(kind, EventOrigin.BROKER, OnFailure.NACK));
     }
 
-    private static List<String> row(Kind kind) throws IOException {
-        String label =
-                switch (kind) {
-                    case FAILED -> "an exception or a timeout";
-                    case CIRCUIT_OPEN -> "the same while the [circuit breaker]";
-                    case FIRST_CALL -> "the same in the first call of a [diverted event]";
-                    case PERMANENT -> "`PermanentFailureException`";
-                    case WAIT -> "`RetryAfterException`";
-                    case NO_TENANT -> "a [missing or unknown tenant]";
-                    case TENANT_UNAVAILABLE -> "an [unavailable tenant]";
-                    case OUTAGE -> "an outage of the outbox's database";
-                };
-        String line = Files.readAllLines(Path.of("../docs/topics/retries.md")).stream()
-                .filter(each -> each.startsWith("| " + label))
-                .findFirst()
-                .orElseThrow();
-        List<String> cells = List.of(line.split(" ?\\| ?", -1));
-        return cells.subList(2, cells.size() - 1);
+    /** The steps with parking, on a local channel without it, and on a broker's with retry, skip and nack. */
+    private static List<String> row(Kind kind) {
+        String parked = "parked, retried, quarantined";
+        String forEver = "retried for ever";
+        return switch (kind) {
+            case FAILED -> List.of(parked, "retried, quarantined", forEver, "retried, skipped", "retried, nacked");
+            case CIRCUIT_OPEN, FIRST_CALL -> List.of("parked, delayed");
+            case PERMANENT -> List.of("parked, quarantined", "quarantined", forEver, "skipped", "nacked");
+            case WAIT -> List.of("parked, delayed", "delayed", "delayed", "delayed", "delayed");
+            case NO_TENANT -> List.of(parked, "retried, quarantined", forEver, forEver, forEver);
+            case TENANT_UNAVAILABLE -> List.of("parked, delayed", "delayed", forEver, forEver, forEver);
+            case OUTAGE -> List.of(forEver, forEver, forEver, forEver, forEver);
+        };
     }
 
     /** Fails an event until it has no attempts left, and names what happens on the way. */
@@ -85,7 +77,7 @@ class FailuresPageTest {
                 case QUARANTINE -> steps.add("quarantined");
                 case SKIP -> steps.add("skipped");
                 case NACK -> steps.add("nacked");
-                default -> throw new AssertionError("The page has no word for " + action.type());
+                default -> throw new AssertionError("Unexpected action " + action.type());
             }
             if (action.givesUp()) {
                 break;

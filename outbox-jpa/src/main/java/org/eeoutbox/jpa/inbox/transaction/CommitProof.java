@@ -26,6 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The check also notices an error in a {@code BEFORE_COMPLETION} observer whose connection is part of the
  * transaction.
+ *
+ * <p>It covers a second data source only if that is PostgreSQL, and does not notice these cases:
+ * <ul>
+ *   <li>On PostgreSQL, a single call rolls back its connection by itself, so that its later writes commit without the inbox's row.
+ *   <li>On MySQL, MariaDB and H2, an idempotent call catches a deadlock while a second delivery of its event stores the id first.
+ *   <li>Without the inbox, a method catches a deadlock on H2. On MySQL and MariaDB, that goes unnoticed in its first call after a
+ *       start, or if it also uses a second data source.
+ * </ul>
  */
 public final class CommitProof implements Synchronization {
 

@@ -4,34 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Holds the table of delivery timeouts in docs/reference/configuration.md against the connectors' bindings. */
-class DeliveryTimeoutsPageTest {
+/** The default send timeout follows from each connector's binding. */
+class DeliveryTimeoutsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"outbox-kafka", "smallrye-kafka", "liberty-kafka", "outbox-jms", "outbox-rabbitmq"})
-    void theDocumentedSendTimeoutIsTheDefaultAndCanBeSet(String connector) throws IOException {
-        String documented = Pattern.compile("(?m)^\\| [^|]*`" + connector + "`[^|]*\\|[^|]*\\| ([\\d.]+ s) \\|$")
-                .matcher(Files.readString(Path.of("../../../docs/reference/configuration.md")))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+    @CsvSource({
+        "outbox-kafka, 130.5 s",
+        "smallrye-kafka, 125 s",
+        "liberty-kafka, 125 s",
+        "outbox-jms, 35 s",
+        "outbox-rabbitmq, 25.25 s"
+    })
+    void theDefaultSendTimeoutCanBeSet(String connector, String expected) {
         Map<String, String> keys = new HashMap<>(Map.of("mp.messaging.outgoing.orders.connector", connector));
         Duration byDefault = sendTimeout(keys);
 
-        keys.put(RelaySettings.SEND_TIMEOUT_KEY, documented);
+        keys.put(RelaySettings.SEND_TIMEOUT_KEY, expected);
 
         assertThat(sendTimeout(keys)).isEqualTo(byDefault);
     }
