@@ -103,6 +103,17 @@ class TruthfulReportsTest {
     }
 
     @Test
+    void anErasureOnAMistypedChannelDoesNotPassForDone() throws SQLException {
+        order.sql.update(
+                "INSERT INTO outbox_inbox_sequence (consumer, source, aggregatetype, aggregateid, last_sequence, seen_on)"
+                        + " VALUES ('billing', '/shop', 'order', '548', 1, CURRENT_DATE)");
+
+        assertThat(order.run("erase typo order 548" + DRY_RUN, 0))
+                .contains("No table has data of this aggregate on the channel 'typo'", "Only its inbox sequences")
+                .doesNotContain("The aggregate is erased");
+    }
+
+    @Test
     void aSecondRepairDoesNotSilentlyUndoTheFirst(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("event.json");
         String target = " " + EVENT + " --consumer billing --payload-file " + file;

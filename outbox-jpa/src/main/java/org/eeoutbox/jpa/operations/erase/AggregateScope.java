@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.tenant.QualifiedId;
@@ -99,6 +100,10 @@ final class AggregateScope implements ErasureScope {
         String result = ownRows.isEmpty()
                 ? ONLY_MENTIONS
                 : "The aggregate is erased" + (onChannel.isEmpty() ? "" : " only") + onChannel + ".";
+        if (!otherChannels.isEmpty() && ownRows.keySet().equals(Set.of(AggregateRows.INBOX))) {
+            result = "No table has data of this aggregate" + onChannel
+                    + ", so check that name. Only its inbox sequences are erased, which belong to no channel.";
+        }
         if (tenantOmitted) {
             result = "Only the rows without a tenant are erased.";
         }
