@@ -31,6 +31,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <!-- no server is there to bring it -->
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>parsson</artifactId>
@@ -128,6 +132,13 @@
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/beans.xml</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- The same text as LICENSE. It would displace checker-qual's licence, which has this name. -->
+                  <artifact>commons-io:commons-io</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE.txt</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -87,7 +87,7 @@ final class DatabaseOptions {
                     .findFirst()
                     .orElse("");
         } catch (IOException e) {
-            throw bad("cannot read " + passwordFile + "; it must be a text file in UTF-8 or UTF-16");
+            throw bad("--password-file " + passwordFile + " cannot be read: " + e.getMessage());
         }
     }
 

@@ -4,8 +4,8 @@ import jakarta.json.Json;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
+import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.eclipse.parsson.api.JsonConfig;
@@ -31,9 +31,8 @@ final class JsonFile {
             String text = TextFile.decode(bytes);
             validate(text);
             return text.getBytes(StandardCharsets.UTF_8);
-        } catch (CharacterCodingException e) {
-            throw new OutboxPayloadException(
-                    "the payload is not Unicode text; it may be in a Windows code page. Save it as UTF-8" + OR_RAW, e);
+        } catch (IOException e) {
+            throw new OutboxPayloadException("the payload" + TextFile.UNDECODABLE + OR_RAW, e);
         }
     }
 

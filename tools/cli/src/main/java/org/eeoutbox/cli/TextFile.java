@@ -1,20 +1,29 @@
 package org.eeoutbox.cli;
 
+import static java.util.Objects.requireNonNullElse;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
+import org.apache.commons.io.input.BOMInputStream;
 import org.eeoutbox.OutboxOperationException;
 import org.jspecify.annotations.NullMarked;
 
-/** Decodes text as editors and shells save it: UTF-8, UTF-16 or UTF-32, with or without a byte order mark. */
+/** Decodes text in the encoding that its byte order mark names. Text without a mark is UTF-8. */
 @NullMarked
 final class TextFile {
+
+    /** Follows the name of a file that cannot be decoded. */
+    static final String UNDECODABLE = " is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8";
 
     private static final int MAX_SECRET_MIB = 1;
 
@@ -29,24 +38,23 @@ final class TextFile {
                         option + " " + file + " is larger than " + MAX_SECRET_MIB + " MiB; check its name");
             }
             return decode(bytes);
+        } catch (CharacterCodingException e) {
+            throw new OutboxOperationException(option + " " + file + UNDECODABLE);
         }
     }
 
-    static String decode(byte[] bytes) throws CharacterCodingException {
-        String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
-    /** Without a mark, the zero bytes of an ASCII first character show the encoding (RFC 4627, section 3). */
-    private static Charset charset(byte[] bytes) {
-        String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
-        if (start.startsWith("0000")) {
-            return Charset.forName("UTF-32BE");
-        } else if (start.matches("(fffe|..00)0000")) {
-            return Charset.forName("UTF-32LE");
-        } else if (start.matches("(feff|00..).*")) {
-            return StandardCharsets.UTF_16BE;
+    /** Fails for malformed bytes, and for NUL characters: UTF-16 without a mark would pass for UTF-8 with those. */
+    static String decode(byte[] bytes) throws IOException {
+        BOMInputStream in = BOMInputStream.builder()
+                .setByteArray(bytes)
+                .setByteOrderMarks(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+                .get();
+        Charset charset = Charset.forName(requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
+        String text =
+                charset.newDecoder().decode(ByteBuffer.wrap(in.readAllBytes())).toString();
+        if (text.indexOf('\0') >= 0) {
+            throw new CharacterCodingException();
         }
-        return start.matches("(fffe|..00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+        return text;
     }
 }

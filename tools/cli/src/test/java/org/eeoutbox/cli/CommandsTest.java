@@ -165,6 +165,20 @@ class CommandsTest {
         assertThat(answer.exitCode()).as(answer.err()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, sécret", "UTF-16LE, s3cret", "UTF-16BE, s3cret"})
+    void aPasswordFileInAnUnmarkedEncodingIsRefused(String charset, String password, @TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("password"), password, Charset.forName(charset));
+        Answer answer = InProcess.run(
+                Map.of(), "schema", "migrate", "--url", url, "--user", "sa", "--password-file", file.toString());
+
+        assertThat(answer.err())
+                .contains("--password-file " + file, "byte order mark", "Save it as UTF-8")
+                .doesNotContain(password);
+        assertThat(answer.exitCode()).isEqualTo(2);
+    }
+
     @Test
     void everyCommandTakesDashH() {
         assertHelp(Outboxctl.commandLine(Map.of()));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.operations.EventContent;
@@ -27,11 +28,25 @@ class RepairPayloadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void everyUnicodeEncodingBecomesUtf8(String name) {
+    void everyMarkedEncodingBecomesUtf8(String name) {
         Charset charset = Charset.forName(name);
-        assertThat(forType("application/json").from(TEXT.getBytes(charset))).isEqualTo(JSON);
         assertThat(forType("application/vnd.acme+json; charset=UTF-8").from(("\uFEFF" + TEXT).getBytes(charset)))
                 .isEqualTo(JSON);
+    }
+
+    @Test
+    void aFileWithoutAMarkIsUtf8() {
+        assertThat(forType("application/json").from(JSON)).isEqualTo(JSON);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void anotherEncodingWithoutAMarkIsRefused(String name) {
+        for (String text : List.of(TEXT, "[1]")) {
+            assertThatThrownBy(() -> forType("application/json").from(text.getBytes(Charset.forName(name))))
+                    .isInstanceOf(OutboxPayloadException.class)
+                    .hasMessageContainingAll("byte order mark", "Save it as UTF-8");
+        }
     }
 
     @ParameterizedTest

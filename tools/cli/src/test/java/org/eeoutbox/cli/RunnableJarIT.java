@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -86,8 +87,13 @@ class RunnableJarIT {
                             "THIRD-PARTY.txt",
                             "META-INF/LICENSE",
                             "META-INF/LICENSE.txt",
+                            "META-INF/NOTICE.txt",
                             "org/postgresql/Driver.class")
                     .noneMatch(name -> name.startsWith("com/mysql") || name.startsWith("org/mariadb"));
+            // Commons IO has a file of the same name.
+            assertThat(jar.getInputStream(jar.getEntry("META-INF/LICENSE.txt")))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("MIT License");
         }
     }
 
