@@ -6,7 +6,6 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLConnection;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -19,19 +18,19 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
+import org.eeoutbox.OutboxConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores what servers lose of a {@code microprofile-config.properties} that starts with a byte order mark: the first
- * key in UTF-8, all keys in UTF-16. Also strips the name of the profile, which Payara takes with a trailing blank.
- * Restores the outbox's keys that have {@link InvisibleCharacters} around them. Other files add no source.
+ * Restores what servers lose of a {@code microprofile-config.properties}: the first key after a byte order mark, the keys
+ * after a lone carriage return, and the outbox's keys that have {@link InvisibleCharacters} around them. Also strips the
+ * name of the profile, which Payara takes with a trailing blank. Refuses a file in UTF-16, of which servers read no key.
+ * Other files add no source.
  */
 public final class PropertiesRepairs implements ConfigSourceProvider {
 
     private static final String BOM = "\uFEFF";
     private static final String MALFORMED = "\uFFFD";
-    private static final List<Charset> CHARSETS =
-            List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
 
     /** For the service loader. */
     public PropertiesRepairs() {}
@@ -46,11 +45,23 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
                         .flatMap(file -> Stream.ofNullable(file.intended().get(Config.PROFILE)))
                         .findFirst())
                 .orElse("");
-        Stream<PropertiesFile> ofProfiles =
-                ConfigKeys.profiles(profiles).flatMap(profile -> files(loader, "-" + profile).stream());
         return Stream.concat(
                         files.stream().flatMap(file -> Stream.concat(file.lost(false), file.strippedProfile())),
-                        ofProfiles.flatMap(file -> file.lost(true)))
+                        ofProfiles(loader, profiles).stream())
+                .toList();
+    }
+
+    /**
+     * Repairs the files of profiles.
+     *
+     * @param loader the application's
+     * @param profiles their names, separated by commas
+     * @return sources with the keys that a server would lose
+     */
+    public static List<ConfigSource> ofProfiles(ClassLoader loader, String profiles) {
+        return ConfigKeys.profiles(profiles)
+                .flatMap(profile -> files(loader, "-" + profile).stream())
+                .flatMap(file -> file.lost(true))
                 .toList();
     }
 
@@ -67,15 +78,15 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
             try (InputStream in = connection.getInputStream()) {
                 byte[] bytes = in.readAllBytes();
                 String utf8 = new String(bytes, StandardCharsets.UTF_8);
-                String unmarked = utf8.contains(MALFORMED) ? new String(bytes, StandardCharsets.ISO_8859_1) : utf8;
-                Map<String, String> seen = parse(unmarked);
-                for (Charset charset : CHARSETS) {
-                    String text = new String(bytes, charset);
-                    if (text.startsWith(BOM)) {
-                        return new PropertiesFile(url.toString(), parseRepaired(text.substring(1)), seen.keySet());
-                    }
+                if (utf8.indexOf('\0') >= 0) {
+                    throw new OutboxConfigurationException(url + " contains NUL bytes, as text in UTF-16 does, and"
+                            + " MicroProfile Config cannot read such keys. Save it as UTF-8.");
                 }
-                return new PropertiesFile(url.toString(), parseRepaired(unmarked), seen.keySet());
+                String text = utf8.contains(MALFORMED) ? new String(bytes, StandardCharsets.ISO_8859_1) : utf8;
+                String intended = utf8.startsWith(BOM) ? utf8.substring(1) : text;
+                // SmallRye Config does not end a comment at a lone carriage return, and so may miss what follows one.
+                Map<String, String> seen = parse(text.replaceFirst("(?s)\r(?!\n).*", ""));
+                return new PropertiesFile(url.toString(), parseRepaired(intended), seen.keySet());
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + url, e);

@@ -1,7 +1,6 @@
 package org.eeoutbox.internal.config;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,9 +47,7 @@ class PastedSettingsTest {
         for (char blank : new char[] {NO_BREAK, 0x202F, 0x2003, 0x3000, 0x200B, 0x200E, 0x2060, 0xFEFF}) {
             assertThreeShards(file(lines.replace('~', blank), UTF_8));
         }
-        for (Charset charset : List.of(ISO_8859_1, UTF_16)) {
-            assertThreeShards(file(lines, charset));
-        }
+        assertThreeShards(file(lines, ISO_8859_1));
     }
 
     private static void assertThreeShards(Config config) {

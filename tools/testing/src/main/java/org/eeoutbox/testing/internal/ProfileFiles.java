@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.eeoutbox.internal.config.PropertiesRepairs;
 
 /**
  * Finds files such as {@code microprofile-config-test.properties} that SmallRye has missed. It reads a profile's file only
@@ -37,6 +38,13 @@ final class ProfileFiles {
             throw new UncheckedIOException(e);
         }
         return sources;
+    }
+
+    /** {@link PropertiesRepairs} runs before the configuration exists, and so does not see the profile that the kit sets. */
+    static List<ConfigSource> repairs(Config config) {
+        return PropertiesRepairs.ofProfiles(
+                Thread.currentThread().getContextClassLoader(),
+                config.getOptionalValue(Config.PROFILE, String.class).orElse(""));
     }
 
     /** The base files, and those of the active profiles. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -55,7 +56,9 @@ final class TestConfiguration {
         values.putAll(SmallRyeMetrics.settings());
         values.putAll(overrides);
         Config standard = read(values, List.of());
-        profileFiles = ProfileFiles.missingFrom(standard);
+        profileFiles = Stream.concat(
+                        ProfileFiles.missingFrom(standard).stream(), ProfileFiles.repairs(standard).stream())
+                .toList();
         declared = profileFiles.isEmpty() ? standard : read(values, profileFiles);
     }
 
@@ -90,7 +93,7 @@ final class TestConfiguration {
                 continue;
             }
             try (InputStream in = file.openStream()) {
-                // What remains is the same in UTF-8, UTF-16 and Latin-1.
+                // What remains is the same in UTF-8 and Latin-1.
                 String ascii =
                         new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replaceAll("[^\\r\\n\\t -~]", "");
                 if (ascii.lines().noneMatch(NAMES_URL.asPredicate())) {

@@ -124,8 +124,6 @@ class DatabaseChoiceIT {
         List<byte[]> contents = List.of(
                 ("\uFEFF" + line).getBytes(UTF_8),
                 ("\u00A0" + line.replace("=", "\u00A0=\u00A0")).getBytes(UTF_8),
-                line.getBytes(UTF_16),
-                line.getBytes(UTF_16LE),
                 ("# The tests' database\r" + line + "\r").getBytes(UTF_8),
                 ("test." + line).getBytes(UTF_8),
                 "OUTBOX_TESTING_DATABASE_URL=${shop.url}".getBytes(UTF_8));
@@ -145,6 +143,17 @@ class DatabaseChoiceIT {
         }
 
         assertThat(outcome).matches("PostgreSQL|.*'outbox.testing.database.url'.*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"microprofile-config.properties", "microprofile-config-test.properties"})
+    void aFileInUtf16Fails(String file) throws IOException {
+        Path path = Files.createDirectories(testResources.resolve("META-INF")).resolve(file);
+        for (var charset : List.of(UTF_16, UTF_16LE)) {
+            Files.writeString(path, "outbox.testing.database.url=${shop.url}", charset);
+
+            assertThatThrownBy(() -> databaseOf(Plain.class)).hasMessageContainingAll(file, "Save it as UTF-8");
+        }
     }
 
     @ParameterizedTest
