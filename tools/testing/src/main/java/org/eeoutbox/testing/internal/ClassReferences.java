@@ -5,116 +5,77 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.TreeSet;
+import org.eeoutbox.OutboxConfigurationException;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
-/** Reads the members that a class file uses. The format is in chapter 4 of the JVM specification. */
-final class ClassReferences {
-    private static final int UTF8 = 1;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
-    private static final int CLASS = 7;
-    private static final int STRING = 8;
-    private static final int FIELD = 9;
-    private static final int INTERFACE_METHOD = 11;
-    private static final int METHOD_HANDLE = 15;
-    private static final int METHOD_TYPE = 16;
-    private static final int GETSTATIC = 0xb2;
-    private static final int INVOKEINTERFACE = 0xb9;
+/** Reads the members that a class file uses. */
+final class ClassReferences extends ClassVisitor {
+    private static final int VERSION_OFFSET = 4;
 
-    private final ByteBuffer file;
-    private final int[] offsets;
     private final Set<String> found = new TreeSet<>();
 
-    private ClassReferences(ByteBuffer file) {
-        this.file = file.position(8);
-        this.offsets = new int[file.getChar()];
+    private ClassReferences() {
+        super(Opcodes.ASM9);
     }
 
     /** Lists members as {@code java/lang/String.length()I}. No server runs {@code main}, so its calls are left out. */
-    static Set<String> in(String classFile) {
-        return classFile.isEmpty()
-                ? Set.of()
-                : new ClassReferences(ByteBuffer.wrap(classFile.getBytes(ISO_8859_1))).read();
-    }
-
-    private Set<String> read() {
-        locateConstants();
-        for (int index = 1; index < offsets.length; index++) {
-            if (tag(index) == METHOD_HANDLE) {
-                addMember(operand(index, 1));
-            }
+    static Set<String> in(Class<?> type, String classFile) {
+        if (classFile.isEmpty()) {
+            return Set.of();
         }
-        skip(6); // Flags, class and superclass
-        skip(2 * file.getChar()); // Interfaces
-        readMembers(); // Fields
-        readMembers(); // Methods
-        return found;
-    }
-
-    private void locateConstants() {
-        int index = 1;
-        while (index < offsets.length) {
-            offsets[index] = file.position();
-            int tag = file.get();
-            skip(
-                    switch (tag) {
-                        case UTF8 -> file.getChar();
-                        case CLASS, STRING, METHOD_TYPE -> 2;
-                        case METHOD_HANDLE -> 3;
-                        case LONG, DOUBLE -> 8;
-                        default -> 4;
-                    });
-            index += tag == LONG || tag == DOUBLE ? 2 : 1;
+        byte[] bytes = classFile.getBytes(ISO_8859_1);
+        // ASM refuses the version of any JDK that is newer than itself, even if the format has not changed.
+        ByteBuffer.wrap(bytes).putInt(VERSION_OFFSET, Opcodes.V17);
+        ClassReferences references = new ClassReferences();
+        try {
+            new ClassReader(bytes).accept(references, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new OutboxConfigurationException(
+                    "The test kit cannot read the class file of " + type.getName() + " to check which database it"
+                            + " migrates. Compile it for an older Java release, or upgrade outbox-testing.",
+                    e);
         }
+        return references.found;
     }
 
-    private void readMembers() {
-        for (int members = file.getChar(); members > 0; members--) {
-            skip(2);
-            String signature = text(file.getChar()) + text(file.getChar());
-            for (int attributes = file.getChar(); attributes > 0; attributes--) {
-                String name = text(file.getChar());
-                int length = file.getInt();
-                if (name.equals("Code") && !signature.equals("main([Ljava/lang/String;)V")) {
-                    readCode(file.position() + 8, file.getInt(file.position() + 4));
+    @Override
+    public @Nullable MethodVisitor visitMethod(
+            int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
+        return (name + descriptor).equals("main([Ljava/lang/String;)V") ? null : new Instructions();
+    }
+
+    private final class Instructions extends MethodVisitor {
+        Instructions() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            add(owner, name, descriptor);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            add(owner, name, descriptor);
+        }
+
+        /** The target of a method reference is among the arguments. */
+        @Override
+        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+            for (Object argument : arguments) {
+                if (argument instanceof Handle target) {
+                    add(target.getOwner(), target.getName(), target.getDesc());
                 }
-                skip(length);
             }
         }
-    }
 
-    /** An operand that looks like an opcode can only add a member that the class uses elsewhere. */
-    private void readCode(int start, int length) {
-        for (int at = start; at < start + length - 2; at++) {
-            int opcode = Byte.toUnsignedInt(file.get(at));
-            if (opcode >= GETSTATIC && opcode <= INVOKEINTERFACE) {
-                addMember(file.getChar(at + 1));
-            }
+        private void add(String owner, String name, String descriptor) {
+            found.add(owner + '.' + name + descriptor);
         }
-    }
-
-    private void addMember(int index) {
-        if (tag(index) >= FIELD && tag(index) <= INTERFACE_METHOD) {
-            int owner = operand(index, 0);
-            int nameAndType = operand(index, 2);
-            found.add(text(operand(owner, 0)) + '.' + text(operand(nameAndType, 0)) + text(operand(nameAndType, 2)));
-        }
-    }
-
-    private int tag(int index) {
-        return index < offsets.length && offsets[index] > 0 ? file.get(offsets[index]) : 0;
-    }
-
-    private int operand(int index, int offset) {
-        return file.getChar(offsets[index] + 1 + offset);
-    }
-
-    private String text(int index) {
-        byte[] bytes = new byte[operand(index, 0)];
-        file.get(offsets[index] + 3, bytes);
-        return new String(bytes, ISO_8859_1);
-    }
-
-    private void skip(int bytes) {
-        file.position(file.position() + bytes);
     }
 }
