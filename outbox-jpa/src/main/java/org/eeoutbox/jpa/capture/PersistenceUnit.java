@@ -2,17 +2,15 @@ package org.eeoutbox.jpa.capture;
 
 import static org.eeoutbox.jpa.wiring.UnitDescriptors.all;
 import static org.eeoutbox.jpa.wiring.UnitDescriptors.includesOutbox;
+import static org.eeoutbox.jpa.wiring.UnitDescriptors.properties;
 import static org.eeoutbox.jpa.wiring.UnitDescriptors.texts;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.persistence.GenerationSettings;
 import org.eeoutbox.jpa.wiring.UnitDescriptors;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 /**
  * The unit that the outbox is a part of. On a server, the application's persistence.xml describes it (Jakarta Persistence 3.1, section
@@ -83,15 +81,5 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                 sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
                 generation.generatesTables(),
                 properties(unit).containsKey("hibernate.tenant_identifier_resolver"));
-    }
-
-    private static Map<String, String> properties(Element unit) {
-        Map<String, String> properties = new HashMap<>();
-        NodeList elements = unit.getElementsByTagNameNS("*", "property");
-        for (int i = 0; i < elements.getLength(); i++) {
-            Element property = (Element) elements.item(i);
-            properties.put(property.getAttribute("name"), property.getAttribute("value"));
-        }
-        return properties;
     }
 }

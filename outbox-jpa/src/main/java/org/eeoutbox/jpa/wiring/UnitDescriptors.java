@@ -3,17 +3,21 @@ package org.eeoutbox.jpa.wiring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.host.HostLoaders;
 import org.jspecify.annotations.NullMarked;
+import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -21,6 +25,9 @@ import org.xml.sax.SAXException;
 /** Reads the units in the application's persistence.xml files, and words the advice about the outbox's mapping file. */
 @NullMarked
 public final class UnitDescriptors {
+
+    /** Where an archive declares its units. */
+    public static final String FILE = "META-INF/persistence.xml";
 
     /** What makes the outbox a part of a unit. */
     public static final String MAPPING_FILE = "META-INF/outbox-orm.xml";
@@ -60,39 +67,48 @@ public final class UnitDescriptors {
         return texts(unit, "mapping-file").contains(MAPPING_FILE);
     }
 
-    /** Returns the {@code persistence-unit} elements that a class loader sees. */
+    /** Returns the {@code persistence-unit} elements that a class loader sees. Each document's URI is that of its file. */
     public static List<Element> all(ClassLoader loader) {
-        List<Element> units = new ArrayList<>();
         try {
-            for (URL url : Collections.list(loader.getResources("META-INF/persistence.xml"))) {
-                NodeList elements = parse(url).getElementsByTagNameNS("*", "persistence-unit");
-                for (int i = 0; i < elements.getLength(); i++) {
-                    units.add((Element) elements.item(i));
-                }
-            }
-        } catch (IOException | SAXException | ParserConfigurationException e) {
-            throw new OutboxConfigurationException("META-INF/persistence.xml cannot be read.", e);
+            return Collections.list(loader.getResources(FILE)).stream()
+                    .flatMap(url -> elements(parse(url), "persistence-unit"))
+                    .toList();
+        } catch (IOException e) {
+            throw new OutboxConfigurationException(FILE + " cannot be read.", e);
         }
-        return units;
     }
 
     /** Returns the texts of a unit's elements with a name. */
     public static List<String> texts(Element unit, String tag) {
-        List<String> texts = new ArrayList<>();
-        NodeList elements = unit.getElementsByTagNameNS("*", tag);
-        for (int i = 0; i < elements.getLength(); i++) {
-            texts.add(elements.item(i).getTextContent().strip());
-        }
-        return texts;
+        return elements(unit, tag)
+                .map(element -> element.getTextContent().strip())
+                .toList();
     }
 
-    private static Element parse(URL url) throws IOException, SAXException, ParserConfigurationException {
-        DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
-        factory.setNamespaceAware(true);
-        factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-        factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+    /** Returns a unit's properties. */
+    public static Map<String, String> properties(Element unit) {
+        Map<String, String> properties = new HashMap<>();
+        elements(unit, "property")
+                .forEach(each -> properties.put(each.getAttribute("name"), each.getAttribute("value")));
+        return properties;
+    }
+
+    private static Stream<Element> elements(Element parent, String tag) {
+        NodeList nodes = parent.getElementsByTagNameNS("*", tag);
+        return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
+    }
+
+    private static Element parse(URL url) {
         try (InputStream in = url.openStream()) {
-            return factory.newDocumentBuilder().parse(in).getDocumentElement();
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            factory.setNamespaceAware(true);
+            factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            Document document = factory.newDocumentBuilder().parse(in);
+            document.setDocumentURI(url.toString());
+            return document.getDocumentElement();
+        } catch (IOException | SAXException | ParserConfigurationException e) {
+            throw new OutboxConfigurationException(url + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

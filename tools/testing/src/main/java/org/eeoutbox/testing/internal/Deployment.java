@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.eeoutbox.internal.reflect.Types;
+import org.eeoutbox.jpa.wiring.UnitDescriptors;
 
 /**
  * The classes of the application under test, and those among them that CDI discovers.
@@ -156,7 +157,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
             return true;
         }
         try (ZipFile jar = new ZipFile(archive)) {
-            return jar.getEntry(BEANS_XML) != null || jar.getEntry(UnitDescriptor.FILE) != null;
+            return jar.getEntry(BEANS_XML) != null || jar.getEntry(UnitDescriptors.FILE) != null;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read " + archive, e);
         }

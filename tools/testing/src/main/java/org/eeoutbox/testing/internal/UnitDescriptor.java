@@ -9,53 +9,31 @@ import jakarta.persistence.ValidationMode;
 import jakarta.persistence.spi.PersistenceUnitInfo;
 import jakarta.persistence.spi.PersistenceUnitTransactionType;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URL;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
+import org.eeoutbox.jpa.wiring.UnitDescriptors;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
-/** One unit of a persistence.xml, with the URL of the directory or jar that holds it. */
+/** Presents a unit that {@link UnitDescriptors} has read to the provider. Its root is the directory or jar that holds it. */
 record UnitDescriptor(URL root, Element xml) {
-    static final String FILE = "META-INF/persistence.xml";
 
     static List<UnitDescriptor> all(ClassLoader loader) throws IOException {
         List<UnitDescriptor> units = new ArrayList<>();
-        for (URL url : Collections.list(loader.getResources(FILE))) {
-            URL root = URI.create(url.toString().replaceAll("^jar:|(!/)?" + FILE + "$", ""))
-                    .toURL();
-            elements(parse(url), "persistence-unit").forEach(unit -> units.add(new UnitDescriptor(root, unit)));
+        for (Element unit : UnitDescriptors.all(loader)) {
+            String root =
+                    unit.getOwnerDocument().getDocumentURI().replaceAll("^jar:|(!/)?" + UnitDescriptors.FILE + "$", "");
+            units.add(new UnitDescriptor(URI.create(root).toURL(), unit));
         }
         return units;
     }
 
-    private static Element parse(URL url) throws IOException {
-        try (InputStream in = url.openStream()) {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            return factory.newDocumentBuilder().parse(in).getDocumentElement();
-        } catch (ParserConfigurationException | SAXException e) {
-            throw new IOException("Cannot parse " + url + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static Stream<Element> elements(Element parent, String tag) {
-        NodeList nodes = parent.getElementsByTagNameNS("*", tag);
-        return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
-    }
-
     Stream<String> texts(String tag) {
-        return elements(xml, tag).map(element -> element.getTextContent().strip());
+        return UnitDescriptors.texts(xml, tag).stream();
     }
 
     String name() {
@@ -63,13 +41,12 @@ record UnitDescriptor(URL root, Element xml) {
     }
 
     boolean hasOutbox() {
-        return texts("mapping-file").anyMatch("META-INF/outbox-orm.xml"::equals);
+        return UnitDescriptors.includesOutbox(xml);
     }
 
     Properties properties() {
         Properties properties = new Properties();
-        elements(xml, "property")
-                .forEach(each -> properties.setProperty(each.getAttribute("name"), each.getAttribute("value")));
+        properties.putAll(UnitDescriptors.properties(xml));
         return properties;
     }
 
