@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.reflect.AggregateIds;
 
 /**
  * What is to be published: the payload and everything that describes it. Made by {@link #about(String, String)};
@@ -80,6 +81,20 @@ public final class OutboxMessage {
      */
     public static Builder about(String aggregateType, String aggregateId) {
         return new Builder(aggregateType, aggregateId);
+    }
+
+    /**
+     * Begins a message about an aggregate whose id is not a {@code String}. The id gets the same text as an event's
+     * {@link AggregateId}, so the message is ordered with that aggregate's fired events.
+     *
+     * @param aggregateType the kind of thing, such as {@code "order"}
+     * @param aggregateId a UUID, an integer, an enum or a value object, as {@link AggregateId} describes
+     * @return a builder that still needs {@link Builder#type(String)}
+     * @throws OutboxMessageException if the id is null or of an unsupported type, or is the integer 0, which counts as not
+     *     generated yet; pass {@code "0"} if that is a real id
+     */
+    public static Builder about(String aggregateType, Object aggregateId) {
+        return about(aggregateType, AggregateIds.textOfAssigned(aggregateId));
     }
 
     /**
@@ -309,6 +324,17 @@ public final class OutboxMessage {
         public Builder aggregateId(String aggregateId) {
             this.aggregateId = aggregateId;
             return this;
+        }
+
+        /**
+         * Replaces the aggregate's id with one that is not a {@code String}.
+         *
+         * @param aggregateId as for {@link OutboxMessage#about(String, Object)}
+         * @return this builder
+         * @throws OutboxMessageException if that method refuses the id
+         */
+        public Builder aggregateId(Object aggregateId) {
+            return aggregateId(AggregateIds.textOfAssigned(aggregateId));
         }
 
         /**

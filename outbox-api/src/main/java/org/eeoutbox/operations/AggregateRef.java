@@ -42,6 +42,18 @@ public record AggregateRef(String type, String id, Optional<String> tenant) {
     }
 
     /**
+     * Names an aggregate without a tenant, or one of the current tenant, by an id that is not a {@code String}.
+     *
+     * @param type the aggregate's type
+     * @param id the value of its events' {@link org.eeoutbox.AggregateId}
+     * @return the reference
+     * @throws org.eeoutbox.OutboxOperationException if the id is null or of an unsupported type
+     */
+    public static AggregateRef of(String type, Object id) {
+        return of(type, Texts.aggregateId(id));
+    }
+
+    /**
      * Names a tenant's aggregate.
      *
      * @param tenant the tenant's name
@@ -51,6 +63,19 @@ public record AggregateRef(String type, String id, Optional<String> tenant) {
      */
     public static AggregateRef ofTenant(String tenant, String type, String id) {
         return new AggregateRef(type, id, Optional.of(tenant));
+    }
+
+    /**
+     * Names a tenant's aggregate by an id that is not a {@code String}.
+     *
+     * @param tenant the tenant's name
+     * @param type the aggregate's type
+     * @param id the value of its events' {@link org.eeoutbox.AggregateId}
+     * @return the reference
+     * @throws org.eeoutbox.OutboxOperationException if the id is null or of an unsupported type
+     */
+    public static AggregateRef ofTenant(String tenant, String type, Object id) {
+        return ofTenant(tenant, type, Texts.aggregateId(id));
     }
 
     /**

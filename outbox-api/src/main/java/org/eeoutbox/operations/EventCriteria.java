@@ -142,6 +142,18 @@ public final class EventCriteria {
     }
 
     /**
+     * Only events about things with an id that is not a {@code String}.
+     *
+     * @param aggregateId the value of the events' {@link org.eeoutbox.AggregateId}; a tenant's aggregate also needs
+     *     {@link #tenant(String)}
+     * @return narrower criteria
+     * @throws OutboxOperationException if the id is null or of an unsupported type
+     */
+    public EventCriteria aggregateId(Object aggregateId) {
+        return aggregateId(Texts.aggregateId(aggregateId));
+    }
+
+    /**
      * Only events of a type.
      *
      * @param type such as {@code "order.placed"}

@@ -1,8 +1,10 @@
 package org.eeoutbox.operations;
 
 import java.util.Objects;
+import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.OutboxOperationException;
 import org.eeoutbox.internal.payload.Utf8;
+import org.eeoutbox.internal.reflect.AggregateIds;
 import org.eeoutbox.internal.tenant.TenantNames;
 
 /** The one rule for texts that operators give. */
@@ -21,6 +23,14 @@ final class Texts {
                     + " surrogate, which databases cannot store. Remove it.");
         }
         return value;
+    }
+
+    static String aggregateId(Object id) {
+        try {
+            return AggregateIds.text(id);
+        } catch (OutboxMessageException e) {
+            throw new OutboxOperationException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     static String tenant(String name) {

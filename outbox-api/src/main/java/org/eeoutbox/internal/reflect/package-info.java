@@ -1,4 +1,4 @@
-/** Access by name to the classes of servers, JPA providers and connectors. Not API. */
+/** Reflection on event classes, and access by name to the classes of servers, JPA providers and connectors. Not API. */
 @NullMarked
 package org.eeoutbox.internal.reflect;
 

@@ -7,8 +7,9 @@ import java.util.UUID;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
-import org.eeoutbox.jpa.capture.metadata.Members;
-import org.eeoutbox.jpa.capture.metadata.TextMember;
+import org.eeoutbox.internal.reflect.AggregateIds;
+import org.eeoutbox.internal.reflect.Members;
+import org.eeoutbox.internal.reflect.TextMember;
 
 /** Reads the member of an event that holds the aggregate's id: one marked {@link AggregateId}, or a configured one. */
 final class AggregateIdAccessor {
@@ -18,10 +19,7 @@ final class AggregateIdAccessor {
     private final String howToAllowZero;
 
     private AggregateIdAccessor(TextMember member) {
-        this(
-                member,
-                member.allowsZero() || !TextMember.ID_TYPES.contains(member.textType()),
-                "write @AggregateId(allowZero = true)");
+        this(member, member.allowsZero(), "write @AggregateId(allowZero = true)");
     }
 
     private AggregateIdAccessor(TextMember member, boolean allowsZero, String howToAllowZero) {
@@ -63,8 +61,7 @@ final class AggregateIdAccessor {
 
     /** Checks that the member can be read and is of a type that makes a key. */
     private static AggregateIdAccessor checked(Member member, String subject) {
-        return new AggregateIdAccessor(
-                TextMember.of(member, subject, TextMember::isIdType, "Use a String, a UUID, an integer or an enum."));
+        return new AggregateIdAccessor(TextMember.of(member, subject, TextMember::isIdType, AggregateIds.ADVICE));
     }
 
     private static String names(List<Member> members) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.eeoutbox.internal.reflect.EventClasses;
+import org.eeoutbox.internal.reflect.WovenFields;
 import org.jspecify.annotations.Nullable;
 
 /** A field, a public getter or both, paired by name as in JSON-B 3.0, section 3.7.1. */

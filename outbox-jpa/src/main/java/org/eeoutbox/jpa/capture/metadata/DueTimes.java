@@ -22,6 +22,8 @@ import org.eeoutbox.AvailableAt;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
+import org.eeoutbox.internal.reflect.Members;
+import org.eeoutbox.internal.reflect.TextMember;
 import org.eeoutbox.spi.MappedEvent;
 
 /** Reads the {@link AvailableAt} member of an event class and of its subtypes. Thread-safe. */

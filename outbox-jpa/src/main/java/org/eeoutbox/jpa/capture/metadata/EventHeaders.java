@@ -15,6 +15,8 @@ import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Sensitive;
+import org.eeoutbox.internal.reflect.Members;
+import org.eeoutbox.internal.reflect.TextMember;
 
 /** Reads the {@link EventHeader} members of an event class and of its subtypes. Thread-safe. */
 public final class EventHeaders {

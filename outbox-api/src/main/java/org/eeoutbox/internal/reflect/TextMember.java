@@ -1,6 +1,5 @@
-package org.eeoutbox.jpa.capture.metadata;
+package org.eeoutbox.internal.reflect;
 
-import jakarta.persistence.Entity;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -19,8 +18,6 @@ import org.eeoutbox.AggregateId;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.internal.reflect.EventClasses;
-import org.eeoutbox.jpa.payload.WovenFields;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a member of an event as text, through the value objects that wrap it. Immutable. */
@@ -33,9 +30,11 @@ public final class TextMember {
     private static final int MAX_WRAPPERS = 5;
 
     private final List<Member> path;
+    private final Class<?> textType;
 
-    private TextMember(List<Member> path) {
+    private TextMember(List<Member> path, Class<?> textType) {
         this.path = path;
+        this.textType = textType;
     }
 
     /**
@@ -46,20 +45,31 @@ public final class TextMember {
      * @param advice names them in an error message
      */
     public static TextMember of(Member member, String subject, Predicate<Class<?>> isText, String advice) {
-        List<Member> path = new ArrayList<>(List.of(member));
-        for (Class<?> type = Members.type(member); !isText.test(type); type = Members.type(path.get(path.size() - 1))) {
+        return of(List.of(member), Members.type(member), subject, isText, advice);
+    }
+
+    /** Checks a class whose instances are given without an event. The result {@linkplain #read reads} such an instance. */
+    static TextMember ofValue(Class<?> type, String subject, Predicate<Class<?>> isText, String advice) {
+        return of(List.of(), type, subject, isText, advice);
+    }
+
+    private static TextMember of(
+            List<Member> start, Class<?> outermost, String subject, Predicate<Class<?>> isText, String advice) {
+        List<Member> path = new ArrayList<>(start);
+        Class<?> type = outermost;
+        for (int wrappers = 0; !isText.test(type); wrappers++) {
             List<Member> content = content(type);
-            if (content.size() != 1 || path.size() > MAX_WRAPPERS) {
-                throw new OutboxConfigurationException(
-                        subject + " is a " + Members.type(member).getName() + ". " + advice
-                                + " A value object needs one field of such a type, or one @AggregateId member, at most "
-                                + MAX_WRAPPERS + " levels deep.");
+            if (content.size() != 1 || wrappers == MAX_WRAPPERS) {
+                throw new OutboxConfigurationException(subject + " is a " + outermost.getName() + ". " + advice
+                        + " A value object needs one field of such a type, or one @AggregateId member, at most "
+                        + MAX_WRAPPERS + " levels deep.");
             }
-            if (Members.isSensitive(type, content.get(0))
-                    || Members.type(content.get(0)).isAnnotationPresent(Sensitive.class)) {
+            Member inner = content.get(0);
+            if (Members.isSensitive(type, inner) || Members.type(inner).isAnnotationPresent(Sensitive.class)) {
                 throw sensitive(subject);
             }
-            path.add(content.get(0));
+            path.add(inner);
+            type = Members.type(inner);
         }
         for (Member each : path) {
             if (each instanceof Method method && method.getParameterCount() > 0) {
@@ -67,10 +77,10 @@ public final class TextMember {
             }
             if (!((AccessibleObject) each).trySetAccessible()) {
                 throw new OutboxConfigurationException(
-                        subject + " cannot be read. Open its package to org.eeoutbox.jpa, or make it public.");
+                        subject + " cannot be read. Open its package to org.eeoutbox, or make it public.");
             }
         }
-        return new TextMember(path);
+        return new TextMember(path, type);
     }
 
     /** Whether values of the type can be an aggregate id. */
@@ -78,7 +88,8 @@ public final class TextMember {
         return ID_TYPES.contains(type) || type.isEnum() || CharSequence.class.isAssignableFrom(type);
     }
 
-    static OutboxConfigurationException sensitive(String subject) {
+    /** The problem of a member that is secret, and would be published as text. */
+    public static OutboxConfigurationException sensitive(String subject) {
         return new OutboxConfigurationException(subject + " is @Sensitive or part of a @Sensitive class, but would be"
                 + " published in clear text. Use another value, or mark only the members that are secret.");
     }
@@ -86,7 +97,7 @@ public final class TextMember {
     /** The JDK's fields are not ours to read, and those of an entity's proxy are empty. */
     private static List<Member> content(Class<?> type) {
         List<Member> marked = Members.marked(type, AggregateId.class);
-        if (!marked.isEmpty() || type.getName().startsWith("java.") || type.isAnnotationPresent(Entity.class)) {
+        if (!marked.isEmpty() || type.getName().startsWith("java.") || isEntity(type)) {
             return marked;
         }
         return EventClasses.hierarchy(type).stream()
@@ -96,16 +107,23 @@ public final class TextMember {
                 .toList();
     }
 
-    /** The type that has the text form, inside any value objects. */
-    public Class<?> textType() {
-        return Members.type(path.get(path.size() - 1));
+    /** Matches the annotation by name, since the API also runs without Jakarta Persistence. */
+    private static boolean isEntity(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                .anyMatch(each -> each.annotationType().getName().equals("jakarta.persistence.Entity"));
     }
 
-    /** Whether the member, or one in its value objects, has {@link AggregateId#allowZero}. */
+    /** The type that has the text form, inside any value objects. */
+    public Class<?> textType() {
+        return textType;
+    }
+
+    /** Whether the text "0" is a real id: it is no integer, or a member on the way has {@link AggregateId#allowZero}. */
     public boolean allowsZero() {
-        return path.stream()
-                .flatMap(member -> Members.findAnnotation(member, AggregateId.class).stream())
-                .anyMatch(AggregateId::allowZero);
+        return !ID_TYPES.contains(textType)
+                || path.stream()
+                        .flatMap(member -> Members.findAnnotation(member, AggregateId.class).stream())
+                        .anyMatch(AggregateId::allowZero);
     }
 
     /** Reads this member of an event as text. Null if the member or the content of a value object is null. */
@@ -126,7 +144,7 @@ public final class TextMember {
     }
 
     /** Reads an accessible member of an event, or of a value object in it. */
-    static @Nullable Object valueOf(Member member, Object owner, Object event, String purpose) {
+    public static @Nullable Object valueOf(Member member, Object owner, Object event, String purpose) {
         try {
             return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
         } catch (InvocationTargetException e) {

@@ -1,4 +1,4 @@
-package org.eeoutbox.jpa.capture.metadata;
+package org.eeoutbox.internal.reflect;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eeoutbox.Sensitive;
-import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds the annotated fields and methods of event classes and value objects. */
 public final class Members {
@@ -71,7 +70,7 @@ public final class Members {
     }
 
     /** The annotation of one of the {@link #marked} members. An explicit accessor does not inherit its component's. */
-    static <A extends Annotation> A annotation(Member member, Class<A> mark) {
+    public static <A extends Annotation> A annotation(Member member, Class<A> mark) {
         return findAnnotation(member, mark).orElseThrow();
     }
 
@@ -92,7 +91,8 @@ public final class Members {
         return Stream.concat(Stream.of(component, component.getAccessor()), field);
     }
 
-    static String propertyName(Member member) {
+    /** The name of a field, or of the property that a getter reads. */
+    public static String propertyName(Member member) {
         String name = member.getName();
         String bare = name.replaceFirst("^(get|is)(?=\\p{Lu})", "");
         return member instanceof Field || bare.equals(name)
@@ -101,14 +101,15 @@ public final class Members {
     }
 
     /** Whether the whole owner is sensitive, or the member's property by its field or by any of its accessors. */
-    static boolean isSensitive(Class<?> owner, Member member) {
+    public static boolean isSensitive(Class<?> owner, Member member) {
         return EventClasses.hierarchy(owner).stream().anyMatch(type -> type.isAnnotationPresent(Sensitive.class))
                 || marked(owner, Sensitive.class).stream()
                         .anyMatch(each -> each.getName().equals(member.getName())
                                 || propertyName(each).equalsIgnoreCase(propertyName(member)));
     }
 
-    static Class<?> type(Member member) {
+    /** The type of a field, or the return type of a method. */
+    public static Class<?> type(Member member) {
         return member instanceof Field field ? field.getType() : ((Method) member).getReturnType();
     }
 }

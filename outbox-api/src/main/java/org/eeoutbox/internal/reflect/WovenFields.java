@@ -1,4 +1,4 @@
-package org.eeoutbox.jpa.payload;
+package org.eeoutbox.internal.reflect;
 
 import java.lang.reflect.Member;
 import java.util.regex.Pattern;
