@@ -10,8 +10,10 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.eeoutbox.Idempotent;
+import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.NullMarked;
 
@@ -228,6 +230,20 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
      */
     public boolean isAsynchronous() {
         return has("jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
+    }
+
+    /**
+     * Describes the mistake of an {@code @Asynchronous} consumer. The delivery engine and the inbox may both find it, and
+     * equal messages are reported once.
+     *
+     * @return the problem with its fix
+     */
+    public OutboxConfigurationException asynchronousProblem() {
+        return new OutboxConfigurationException("The consumer " + beanClass.getName() + "." + method().getName()
+                + " of channel '" + String.join("', '", channels())
+                + "' is @Asynchronous, so its events could be acked before they are processed. A consumer already runs"
+                + " in the background. Remove @Asynchronous"
+                + (Future.class.isAssignableFrom(method().getReturnType()) ? ", and return void." : "."));
     }
 
     /**

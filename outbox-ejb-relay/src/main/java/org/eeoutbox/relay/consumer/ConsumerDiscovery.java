@@ -71,8 +71,7 @@ public final class ConsumerDiscovery {
         }
         methods.addAll(declared);
         return declared.stream()
-                .filter(each ->
-                        !each.yieldsToOneOf(declared) && each.unsupported().isEmpty())
+                .filter(each -> !each.yieldsToOneOf(declared) && each.isCallable())
                 .toList();
     }
 

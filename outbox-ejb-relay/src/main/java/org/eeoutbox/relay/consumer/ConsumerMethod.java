@@ -158,7 +158,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
 
     /**
      * Whether only the outbox can call this method, because Reactive Messaging could not supply its arguments or its
-     * event id with any connector.
+     * event id with any connector. That includes an asynchronous method, so that its real problem is reported.
      */
     boolean needsTypedDelivery() {
         if (payloads().size() < method.getParameterCount()) {
@@ -167,7 +167,7 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
         return payloads().size() == 1
                 && (payload().isAnnotationPresent(ConsumedEvent.class)
                         || Types.raw(payloadType()).isAnnotationPresent(ConsumedEvent.class)
-                        || (idempotentName().isPresent() && unsupported().isEmpty() && !mayCarryId()));
+                        || (idempotentName().isPresent() && (isAsynchronous() || isCallable()) && !mayCarryId()));
     }
 
     private boolean mayCarryId() {
@@ -181,11 +181,31 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
     }
 
     boolean takesApplicationClass() {
-        return unsupported().isEmpty() && !Types.raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
+        return isCallable() && !Types.raw(payloadType()).getName().matches("(java|jakarta)\\..*|\\[B");
     }
 
-    /** Returns why the delivery engine cannot call the method, with the fix. Empty if it can. */
-    Optional<String> unsupported() {
+    /** Whether the delivery engine can call the method. */
+    boolean isCallable() {
+        return !isAsynchronous() && unsupported().isEmpty();
+    }
+
+    /** Throws with the cause and the fix if the delivery engine cannot call the method. */
+    void requireCallable() {
+        if (isAsynchronous()) {
+            throw signature.asynchronousProblem();
+        }
+        Optional<String> unsupported = unsupported();
+        if (unsupported.isPresent()) {
+            throw problem(unsupported.get() + ", or give it a channel of its own");
+        }
+    }
+
+    private boolean isAsynchronous() {
+        return signature.isAsynchronous() || signature.hasFaultTolerance("Asynchronous");
+    }
+
+    /** Returns what is wrong with the method's declaration, with the fix. */
+    private Optional<String> unsupported() {
         if (payloads().size() != 1
                 || OF_CONNECTOR.matcher(Types.raw(payloadType()).getName()).matches()
                 || payload().isAnnotationPresent(EventId.class)
@@ -201,9 +221,6 @@ public record ConsumerMethod(ConsumerSignature signature, Method method, List<St
                 && !LazyResults.isReturnedBy(method)) {
             return Optional.of(
                     "returns " + method.getReturnType().getSimpleName() + ". Return void or a CompletionStage");
-        }
-        if (signature().isAsynchronous() || signature().hasFaultTolerance("Asynchronous")) {
-            return Optional.of("is @Asynchronous, so its events could be acked before they are processed. Remove that");
         }
         int hidden = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC);
         return hidden == 0 ? Optional.empty() : Optional.of("is " + Modifier.toString(hidden) + ". Remove that");

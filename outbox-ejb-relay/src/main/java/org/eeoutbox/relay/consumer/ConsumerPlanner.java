@@ -22,6 +22,7 @@ import org.eeoutbox.internal.config.ConfigKeys;
 import org.eeoutbox.internal.config.ConfigReader;
 import org.eeoutbox.internal.config.MessagingKeys;
 import org.eeoutbox.internal.config.Mistake;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Quantities;
 import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.config.Setting;
@@ -72,6 +73,7 @@ public final class ConsumerPlanner {
      */
     public Optional<ConsumerPlan> plan(String channel, Set<String> ofOutbox) {
         return source(channel, ofOutbox).map(source -> {
+            requireCallable(channel);
             Map<ConsumerMethod, EventSelector> methods = new LinkedHashMap<>();
             facts.methodsOf(channel).forEach(method -> methods.put(method, selector(method, ofOutbox)));
             Optional<String> name = Optional.of(source == Source.LOOPBACK ? channel + LOOPBACK : channel)
@@ -156,7 +158,7 @@ public final class ConsumerPlanner {
      */
     private boolean takesOver(String channel, ChannelProperties incoming) {
         List<ConsumerMethod> methods = facts.methodsOf(channel);
-        boolean callable = methods.stream().allMatch(each -> each.unsupported().isEmpty());
+        boolean callable = methods.stream().allMatch(ConsumerMethod::isCallable);
         boolean raw = reader.deliversRawPayloads(channel, incoming).orElse(false)
                 // A method that takes a Message may depend on the connector's metadata.
                 || (callable
@@ -172,11 +174,14 @@ public final class ConsumerPlanner {
                         && methods.stream().anyMatch(ConsumerMethod::takesApplicationClass));
     }
 
+    /** Reports all of a channel's methods that the outbox cannot call, so that one deployment shows them. */
+    private void requireCallable(String channel) {
+        Problems problems = new Problems();
+        facts.methodsOf(channel).forEach(method -> problems.attempt(method::requireCallable));
+        problems.throwIfAny();
+    }
+
     private EventSelector selector(ConsumerMethod method, Set<String> ofOutbox) {
-        Optional<String> unsupported = method.unsupported();
-        if (unsupported.isPresent()) {
-            throw method.problem(unsupported.get() + ", or give it a channel of its own");
-        }
         List<Optional<Source>> sources =
                 method.channels().stream().map(each -> source(each, ofOutbox)).toList();
         if (sources.contains(Optional.empty())) {

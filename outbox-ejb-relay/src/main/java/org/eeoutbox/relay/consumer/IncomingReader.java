@@ -164,7 +164,7 @@ record IncomingReader(
                         .isPresent()
                 || PayloadFormats.kafkaSerializer(channel, config).isPresent()
                 || facts.methodsOf(channel).stream()
-                        .anyMatch(each -> each.unsupported().isEmpty()
+                        .anyMatch(each -> each.isCallable()
                                 && formats.ofGenerated(Types.raw(each.payloadType()))
                                         .isPresent());
         return binding(given).filter(each -> applies).flatMap(each -> each.deserializer(settings(name, given)));

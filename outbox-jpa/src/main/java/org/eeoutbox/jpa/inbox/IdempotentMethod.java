@@ -55,6 +55,7 @@ final class IdempotentMethod {
      * @throws OutboxConfigurationException if it cannot be served
      */
     static IdempotentMethod of(ConsumerSignature signature) {
+        checkSynchronous(signature);
         IdempotentMethod checked = new IdempotentMethod(signature, consumerOf(signature), carrier(signature));
         checked.checkMessageParameter();
         checked.checkReturnType();
@@ -85,6 +86,20 @@ final class IdempotentMethod {
         checkInterception(signature);
         checkConsumer(method, consumer);
         return consumer;
+    }
+
+    /**
+     * Comes first, because the outbox does not call an asynchronous method, which then only seems to lack the event's id.
+     * Fault Tolerance's annotation is safe with a {@code Message}, which the inbox acks itself.
+     */
+    private static void checkSynchronous(ConsumerSignature signature) {
+        boolean takesMessage =
+                Arrays.stream(signature.method().getParameterTypes()).anyMatch(type -> is(type, MESSAGE));
+        boolean asynchronous =
+                signature.isAsynchronous() || (signature.hasFaultTolerance("Asynchronous") && !takesMessage);
+        if (asynchronous && !signature.channels().isEmpty()) {
+            throw signature.asynchronousProblem();
+        }
     }
 
     /** What no subclass can override is called past all interceptors. */
@@ -184,11 +199,6 @@ final class IdempotentMethod {
             throw problem(
                     method,
                     "takes a Message and is @Retry, which never sees a failure, since the message is nacked. Take the payload or the connector's record instead of a Message");
-        }
-        if (!channels().isEmpty() && signature.isAsynchronous()) {
-            throw problem(
-                    method,
-                    "is @Asynchronous, so events would be acknowledged before their transactions end. Remove that");
         }
         if (signature.isOutgoing()) {
             throw problem(

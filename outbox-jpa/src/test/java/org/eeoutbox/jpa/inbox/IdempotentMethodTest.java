@@ -152,7 +152,7 @@ class IdempotentMethodTest {
             early    | has @Acknowledgment(PRE_PROCESSING), so events may be lost
             never    | has @Acknowledgment(NONE), so events may be lost
             sends    | is @Outgoing, and what it sends is not part of its transaction
-            elsewhere | is @Asynchronous, so events would be acknowledged before their transactions end
+            elsewhere | is @Asynchronous, so its events could be acked before they are processed
             within   | takes a Message and is @Transactional, so messages would be acknowledged before
             again    | takes a Message and is @Retry, which never sees a failure
             both     | takes a Message and other parameters

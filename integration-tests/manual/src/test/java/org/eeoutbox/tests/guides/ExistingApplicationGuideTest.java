@@ -14,6 +14,7 @@ class ExistingApplicationGuideTest {
 
     @RegisterExtension
     static final Guide PAGE = new Guide("guide/existing-application.md")
+            .notRun("@Asynchronous", "It shows the code before the change, which does not use the outbox.")
             .notRun("Flyway.configure", "ProductionPath runs it.")
             .notRun("<persistence-context-ref>", ON_WILDFLY)
             .notRun("default-unit", ON_WILDFLY)
@@ -36,6 +37,19 @@ class ExistingApplicationGuideTest {
             if (calls++ == 0) throw new IllegalStateException("Not yet");
             em.persist(Invoice.of(new OrderPlaced(event.orderId(), new BigDecimal(MDC.get("correlationId")))));
             """;
+
+    @Test
+    void anAsynchronousObserverBecomesAConsumer() throws Exception {
+        String imports = "import jakarta.ejb.Asynchronous; import jakarta.ejb.Stateless;\n";
+        Project project = new Project().java(imports + PAGE.java("on(OrderPlaced event) {"));
+        try (Application shop = project.deploy()) {
+            shop.call("Orders", "place", BigDecimal.TEN);
+            shop.assertRows(Tutorial.INVOICES);
+
+            shop.startNode();
+            shop.assertRows(Tutorial.INVOICES, "10.00");
+        }
+    }
 
     @Test
     void theCorrelationIdSurvivesParking() throws Exception {
