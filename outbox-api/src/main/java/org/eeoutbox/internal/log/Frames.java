@@ -7,12 +7,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Frames {
 
+    /** The packages of the outbox at run time. */
+    static final String OUTBOX = "org\\.eeoutbox\\.(relay|jpa|internal|spi|kafka|jms|rabbitmq|smallrye)";
+
+    /** The classes that containers generate. */
+    static final String PROXY = ".*(\\$Proxy|\\$\\$_Weld|\\$\\$\\$view).*";
+
     private static final Pattern PLATFORM = Pattern.compile("(java|javax|jakarta|jdk|sun|fish\\.payara"
             + "|com\\.(sun|ibm|arjuna|mysql|rabbitmq|zaxxer)"
             + "|io\\.(openliberty|smallrye|undertow|agroal|netty|vertx)"
             + "|org\\.(jboss|wildfly|xnio|glassfish|hibernate|eclipse|apache|postgresql|mariadb|h2)"
-            + "|org\\.eeoutbox\\.(relay|jpa|internal|spi|kafka|jms|rabbitmq|smallrye))\\..*"
-            + "|.*(\\$Proxy|\\$\\$_Weld|\\$\\$\\$view).*");
+            + "|" + OUTBOX + ")\\..*|" + PROXY);
 
     private Frames() {}
 

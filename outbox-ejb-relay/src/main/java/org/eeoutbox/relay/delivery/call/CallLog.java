@@ -2,6 +2,7 @@ package org.eeoutbox.relay.delivery.call;
 
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.RepeatedFailures;
+import org.eeoutbox.internal.log.FoldedFrames;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.trace.ParentSpan;
@@ -33,6 +34,8 @@ final class CallLog {
 
     /** Logs a failed call in its span, so that a search by the trace's id finds the cause. */
     void failed(Call call, Failure failure) {
+        // Also if the rate limit drops the message, since the relay may log and store the same failure.
+        FoldedFrames.foldIn(failure.cause());
         call.outcome().span().orElseGet(() -> spanOf(call.event())).run(() -> logFailure(call, failure));
     }
 
