@@ -48,8 +48,11 @@ public class ChannelExtension extends ChannelDeployment implements Extension {
         addEvents(type.getAnnotatedType());
     }
 
-    /** Without naming messaging's annotations, which a server that only stores events may lack. */
-    void user(@Observes ProcessAnnotatedType<?> type) {
+    /**
+     * Sees every type: a message converter needs no annotation, and a server that only stores events may lack messaging's.
+     * The bound {@code T} excludes no type, and keeps Weld from logging WELD-000411.
+     */
+    <T> void user(@Observes ProcessAnnotatedType<? extends T> type) {
         Class<?> javaClass = type.getAnnotatedType().getJavaClass();
         // By name, since another WAR of the same EAR may have its own.
         if (Set.of(EmitterHolder.class.getName(), StreamHolder.class.getName()).contains(javaClass.getName())) {

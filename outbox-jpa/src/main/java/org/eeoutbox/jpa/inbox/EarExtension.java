@@ -37,8 +37,11 @@ public class EarExtension implements Extension {
     /** For the container. */
     public EarExtension() {}
 
-    /** Adds the {@link Owner} binding to a type of this WAR. Runs after the other extensions that add bindings. */
-    void bind(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) ProcessAnnotatedType<?> event) {
+    /**
+     * Adds the {@link Owner} binding to a type of this WAR. Runs after the other extensions that add bindings.
+     * The bound {@code T} excludes no type, and keeps Weld from logging WELD-000411.
+     */
+    <T> void bind(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) ProcessAnnotatedType<? extends T> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
         if (API_IS_SHARED && isOurs(type) && hasOutboxBinding(type)) {
             event.configureAnnotatedType().remove(EarExtension::isOwner).add(new OwnerLiteral());

@@ -25,8 +25,12 @@ public class InboxExtension extends InboxDeployment implements Extension {
     /** For the container. */
     public InboxExtension() {}
 
-    /** After the relay's extension, whose stand-in for {@code @Incoming} later reveals the typed consumers. */
-    void collect(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ProcessAnnotatedType<?> event) {
+    /**
+     * Runs after the relay's extension, whose stand-in for {@code @Incoming} later reveals the typed consumers.
+     * {@code @WithAnnotations} would miss a bean whose only annotation is in an interface.
+     * The bound {@code T} excludes no type, and keeps Weld from logging WELD-000411.
+     */
+    <T> void collect(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) ProcessAnnotatedType<? extends T> event) {
         for (ConsumerSignature signature : addType(event.getAnnotatedType())) {
             List<Annotation> all = new ArrayList<>();
             annotations.put(signature, all);

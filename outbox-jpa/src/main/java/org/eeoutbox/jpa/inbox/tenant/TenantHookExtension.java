@@ -67,8 +67,9 @@ public class TenantHookExtension implements Extension {
     /**
      * Collects the beans that begin their own transactions, and binds session beans to the interceptor. Types are
      * discovered in any order, so it is not yet known whether the interceptor stays enabled.
+     * The bound {@code T} excludes no type, and keeps Weld from logging WELD-000411.
      */
-    void findTransactions(@Observes ProcessAnnotatedType<?> event) {
+    <T> void findTransactions(@Observes ProcessAnnotatedType<? extends T> event) {
         AnnotatedType<?> type = event.getAnnotatedType();
         if (!isOfApplication(type.getJavaClass())) {
             return;
