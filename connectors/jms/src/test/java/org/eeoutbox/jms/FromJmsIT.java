@@ -81,6 +81,28 @@ class FromJmsIT {
         follow();
     }
 
+    @Test
+    void fromAnObjectMessage() throws Exception {
+        server = WildFly.in(directory)
+                .configuration("standalone-full.xml")
+                .scanOften()
+                .start();
+        example = new JmsExample();
+        String factory = example.code("connection-factory");
+        example.readObjectsAndJson();
+        deployAndOrder("");
+
+        example.fireInsteadOfSendingObjects();
+        deployAndOrder(example.settings() + factory);
+
+        example.annotateTheMdb();
+        deployAndOrder(example.settings() + factory);
+
+        example.replaceTheMdbOfObjects();
+        deployAndOrder(example.settings() + factory);
+        assertThat(server.logText().lines()).noneMatch(line -> line.matches(".*WELD-000411.*org\\.eeoutbox.*"));
+    }
+
     /** Each of the arguments selects a further block of settings. */
     private void follow(String... serverSettings) throws Exception {
         example = new JmsExample();

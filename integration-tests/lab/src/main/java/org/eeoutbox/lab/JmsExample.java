@@ -45,17 +45,26 @@ public final class JmsExample {
 
     /** Step 1, without its dependencies and its line for WildFly. */
     public void replaceTheSend() {
+        installTheOutbox();
+        sources.put("OrderSender.java", code("outbox.append"));
+    }
+
+    private void installTheOutbox() {
         unit = unit.replace("<properties>", code("<mapping-file>") + "<properties>");
         settings = code("outbox.channels=orders");
-        sources.put("OrderSender.java", code("outbox.append"));
     }
 
     /** Step 2, with its second consumer. */
     public void makeTheMdbIdempotent() {
-        replace("Billing.java", "@Override", code("@org.eeoutbox.Idempotent") + "@Override");
+        annotateTheMdb();
         sources.put("Mailer.java", code("class Mailer"));
         replace("OrderSender.java", "Outbox outbox;", "Outbox outbox; @Inject Mailer mailer;");
         replace("OrderSender.java", ".build());", ".build());" + code("mailer.request") + ";");
+    }
+
+    /** Step 2, without its second consumer. */
+    public void annotateTheMdb() {
+        replace("Billing.java", "@Override", code("@org.eeoutbox.Idempotent") + "@Override");
     }
 
     /** Step 3. */
@@ -74,6 +83,32 @@ public final class JmsExample {
     /** The second one. */
     public void fireTheClass() {
         sources.put("OrderSender.java", code("placed.fire"));
+    }
+
+    /** Makes the example send an {@code ObjectMessage}, and applies the first release of the section about that. */
+    public void readObjectsAndJson() {
+        replace("OrderPlaced.java", "total) {", "total) implements java.io.Serializable {");
+        replace("OrderSender.java", "order.toText()", "order");
+        replaceMembers("Billing.java", "@Override", code("JSON.fromJson"));
+    }
+
+    /** That section's second release. */
+    public void fireInsteadOfSendingObjects() {
+        installTheOutbox();
+        sources.put("OrderPlaced.java", code("implements Serializable"));
+        replaceMembers("OrderSender.java", "@Inject", code("events.fire"));
+    }
+
+    /** Step 3, with that section's consumer. */
+    public void replaceTheMdbOfObjects() {
+        replaceTheMdb();
+        replaceMembers("Billing.java", "@Incoming", code("on(OrderPlaced placed)"));
+    }
+
+    /** Replaces the rest of a class, from the first occurrence of a text. */
+    private void replaceMembers(String file, String from, String members) {
+        String source = sources.getOrDefault(file, "");
+        sources.put(file, source.substring(0, source.indexOf(from)) + members + "}");
     }
 
     /** The page's first block or code span that contains a text. */
