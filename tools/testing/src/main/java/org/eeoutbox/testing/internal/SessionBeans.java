@@ -57,7 +57,12 @@ class SessionBeans implements Extension {
         return type.isAnnotationPresent(Stateless.class) || type.isAnnotationPresent(Singleton.class);
     }
 
-    <T> void convert(@Observes ProcessAnnotatedType<T> event) {
+    /** The bound {@code T} excludes no type, and keeps Weld from logging WELD-000411. */
+    <T> void discover(@Observes ProcessAnnotatedType<? extends T> event) {
+        convert(event);
+    }
+
+    private <T> void convert(ProcessAnnotatedType<T> event) {
         Class<T> type = event.getAnnotatedType().getJavaClass();
         if (event.getAnnotatedType().getFields().stream().anyMatch(SessionBeans::isReference)
                 || event.getAnnotatedType().getMethods().stream().anyMatch(SessionBeans::isReference)) {
