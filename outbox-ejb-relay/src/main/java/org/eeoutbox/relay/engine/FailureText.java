@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.log.Causes;
-import org.eeoutbox.internal.report.FailureSummary;
 import org.jspecify.annotations.NullMarked;
 
 /** Describes a failure for operators. The outermost exception often says only that a commit or a handshake failed. */
@@ -14,9 +13,6 @@ public final class FailureText {
 
     /** Half of what the store keeps of an error, which leaves room for the root cause. */
     private static final int MAX_OUTER_TEXT = 1_000;
-
-    /** Leaves room in a stored error for the consumer's method and the SQL state. */
-    private static final int MAX_BEFORE_STATE = 1_700;
 
     private FailureText() {}
 
@@ -66,15 +62,6 @@ public final class FailureText {
                         .collect(Collectors.joining());
     }
 
-    /** Like {@link #withRootCause}, and then the SQL state of a database's error, which the status reads. Do not reword that. */
-    static String withSqlState(Throwable failure) {
-        String text = withRootCause(failure);
-        String state = FailureSummary.of(failure).sqlState();
-        return state == null
-                ? text
-                : text.substring(0, Math.min(text.length(), MAX_BEFORE_STATE)) + " [SQL state " + state + "]";
-    }
-
     private static String outerAndRoot(Throwable failure) {
         String outer = text(failure);
         String root = text(root(failure));
@@ -93,7 +80,9 @@ public final class FailureText {
 
     /** The simple name of the class that was thrown, also where a parked copy's first delivery only reports that failure. */
     static String className(Throwable failure) {
-        return StackTrace.recordedClass(failure).orElseGet(failure.getClass()::getSimpleName);
+        return FailureRecord.attachedTo(failure)
+                .map(FailureRecord::className)
+                .orElseGet(failure.getClass()::getSimpleName);
     }
 
     private static Throwable root(Throwable failure) {
@@ -107,8 +96,8 @@ public final class FailureText {
     /** An application's exception may throw from any method. */
     static String text(Throwable cause) {
         try {
-            // The message of a recorded failure already begins with the class that was thrown.
-            String text = StackTrace.recordedClass(cause).isPresent() ? cause.getMessage() : cause.toString();
+            String text =
+                    FailureRecord.attachedTo(cause).map(FailureRecord::text).orElseGet(cause::toString);
             return Objects.requireNonNullElse(text, cause.getClass().getName());
         } catch (RuntimeException | Error e) {
             return cause.getClass().getName();

@@ -70,11 +70,12 @@ final class Failures {
     /** A failed attempt of an event, through its own fault. */
     Failed attempt(Claimed claimed, Throwable cause, boolean hopeless) {
         Optional<Duration> retryAfter = hopeless ? Optional.empty() : retryAfter(claimed);
+        FailureRecord failure = FailureRecord.of(cause);
         return new Failed(
-                traced(claimed, cause),
+                traced(claimed, failure),
                 true,
-                kind(cause),
-                FailureText.withRootCause(cause),
+                failure.className(),
+                failure.text(),
                 retryAfter,
                 holds(claimed.event()));
     }
@@ -89,7 +90,9 @@ final class Failures {
 
     /** Stores what local consumers have decided. If a classifier blames the event for an outage, the relay's attempts apply. */
     Failed decided(Claimed claimed, Decided nack, boolean hopeless) {
-        String error = nack.receiver() + ": " + FailureText.withSqlState(nack.cause());
+        FailureRecord failure =
+                nack.postpones() ? FailureRecord.withoutTrace(nack.cause()) : FailureRecord.of(nack.cause());
+        String error = nack.receiver() + ": " + failure.textWithSqlState();
         Claimed named = nack.consumer().map(claimed::withFailedConsumer).orElse(claimed);
         if (nack.postpones()) {
             String kind =
@@ -102,9 +105,9 @@ final class Failures {
         }
         Optional<Duration> retryAfter = nack.kind() == Decided.Kind.OUTAGE ? retryAfter(claimed) : nack.retryAfter();
         return new Failed(
-                traced(named, nack.cause()),
+                traced(named, failure),
                 true,
-                kind(nack.cause()),
+                failure.className(),
                 error,
                 hopeless ? Optional.empty() : retryAfter,
                 holds(claimed.event()));
@@ -113,12 +116,13 @@ final class Failures {
     /** An event that has failed so often through no fault of its own, but in the way of others. */
     Failed later(Claimed claimed, Throwable cause, int times) {
         Duration delay = Duration.ofNanos(backoff.after(times));
+        FailureRecord failure = FailureRecord.of(cause);
         return new Failed(
-                traced(claimed, cause), false, kind(cause), FailureText.withRootCause(cause), Optional.of(delay), true);
+                traced(claimed, failure), false, failure.className(), failure.text(), Optional.of(delay), true);
     }
 
-    private static Claimed traced(Claimed claimed, Throwable cause) {
-        return StackTrace.of(cause).map(claimed::withStackTrace).orElse(claimed);
+    private static Claimed traced(Claimed claimed, FailureRecord failure) {
+        return failure.trace().isEmpty() ? claimed : claimed.withStackTrace(failure.trace());
     }
 
     /** Reports a failure that has been settled. */
@@ -126,10 +130,6 @@ final class Failures {
         if (!NO_ERRORS.contains(failed.kind())) {
             listeners.tell(each -> each.failureSettled(new SettledFailure(failed, Optional.ofNullable(send.decision))));
         }
-    }
-
-    private static String kind(Throwable failure) {
-        return FailureText.className(RedactedException.original(failure));
     }
 
     /** What keeps a row from being sent; empty if nothing does. */

@@ -5,11 +5,8 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.eeoutbox.internal.log.Frames;
 import org.jspecify.annotations.NullMarked;
@@ -36,48 +33,10 @@ public final class StackTrace {
     /** The room for a line that says how many frames are left out. */
     private static final int GAP = 25;
 
-    /** The first line of a trace {@link #withoutMessages}. */
-    private static final Pattern CLASS_NAME = Pattern.compile("(?mU)(?:[\\w.$]*[.$])?\\d*(\\w{1,100})$");
-
-    /** Stands for the trace of an earlier failure, as a suppressed exception of the one that reports that failure. */
-    private static final class Recorded extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final String text;
-
-        Recorded(String text) {
-            super("The failure was recorded when the event was parked.", null, false, false);
-            this.text = text;
-        }
-    }
-
     private StackTrace() {}
 
-    /**
-     * Formats a failure's stack trace. For an exception that reports an earlier failure, returns the recorded trace, if
-     * there is one.
-     */
-    static Optional<String> of(Throwable failure) {
-        return recordedIn(failure)
-                .or(() -> Optional.of(print(failure, MAX_LENGTH, FailureText::text)))
-                .filter(text -> !text.isEmpty());
-    }
-
-    /** The simple class name of the earlier failure that an exception reports, if that had another class. */
-    public static Optional<String> recordedClass(Throwable report) {
-        Matcher name = CLASS_NAME.matcher(recordedIn(report).orElse(""));
-        return name.lookingAt() && !name.group().equals(report.getClass().getName())
-                ? Optional.of(name.group(1))
-                : Optional.empty();
-    }
-
-    private static Optional<String> recordedIn(Throwable failure) {
-        for (Throwable suppressed : failure.getSuppressed()) {
-            if (suppressed instanceof Recorded recorded) {
-                return Optional.of(recorded.text);
-            }
-        }
-        return Optional.empty();
+    static String of(Throwable failure) {
+        return print(failure, MAX_LENGTH, FailureText::text);
     }
 
     /** With classes and frames only, for a place that an erasure does not redact. */
@@ -86,12 +45,6 @@ public final class StackTrace {
                 failure,
                 length,
                 each -> RedactedException.original(each).getClass().getName());
-    }
-
-    /** Makes an exception that only reports an earlier failure have the trace of that, which may be empty. */
-    public static <T extends Throwable> T recorded(T report, String trace) {
-        report.addSuppressed(new Recorded(trace));
-        return report;
     }
 
     private static String print(Throwable failure, int length, Function<Throwable, String> title) {

@@ -11,8 +11,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.relay.CapturedEvents.Captured;
+import org.eeoutbox.relay.engine.FailureRecord;
 import org.eeoutbox.relay.engine.RelayListener;
-import org.eeoutbox.relay.engine.StackTrace;
 import org.eeoutbox.spi.Rejections;
 import org.eeoutbox.spi.ShardId;
 
@@ -133,7 +133,8 @@ public final class RelayMetrics implements RelayListener {
     }
 
     private String kind(Throwable cause) {
-        String name = StackTrace.recordedClass(cause).orElseGet(cause.getClass()::getName);
+        String name =
+                FailureRecord.attachedTo(cause).map(FailureRecord::className).orElseGet(cause.getClass()::getName);
         String kind = name.substring(name.lastIndexOf('.') + 1);
         boolean known = kinds.contains(kind) || kinds.size() < MOST_KINDS && kinds.add(kind);
         return known ? kind : OTHER;

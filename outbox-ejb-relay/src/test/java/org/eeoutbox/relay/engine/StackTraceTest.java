@@ -17,7 +17,7 @@ class StackTraceTest {
     private static final String CONSUMERS_LINE = "\tat shop.Billing.on(Billing.java:42)";
 
     private static String trace(Throwable failure) {
-        return StackTrace.of(failure).orElseThrow();
+        return StackTrace.of(failure);
     }
 
     private static List<StackTraceElement> frames(String type, int count) {
@@ -133,8 +133,11 @@ class StackTraceTest {
 
     @Test
     void theReportOfAnEarlierFailureHasThatTraceOrNone() {
-        assertThat(StackTrace.of(StackTrace.recorded(new Exception(), "earlier")))
-                .contains("earlier");
-        assertThat(StackTrace.of(StackTrace.recorded(new Exception(), ""))).isEmpty();
+        for (String trace : List.of("earlier", "")) {
+            Exception report = new Exception();
+            new FailureRecord("IOException", "refused", null, trace).attachTo(report);
+
+            assertThat(FailureRecord.of(report).trace()).isEqualTo(trace);
+        }
     }
 }

@@ -13,6 +13,7 @@ import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
+import org.eeoutbox.relay.engine.FailureRecord;
 import org.eeoutbox.relay.engine.FailureText;
 import org.eeoutbox.relay.engine.StackTrace;
 
@@ -41,6 +42,9 @@ public final class RecordedFailure {
      */
     private static final Pattern API_CLASS =
             Pattern.compile("^org\\.eeoutbox\\.(PermanentFailure|RetryAfter)Exception: ");
+
+    /** The first line of a stored trace, which is the only place where the header has the class that was thrown. */
+    private static final Pattern CLASS_NAME = Pattern.compile("(?mU)(?:[\\w.$]*[.$])?\\d*(\\w{1,100})$");
 
     private RecordedFailure() {}
 
@@ -107,11 +111,21 @@ public final class RecordedFailure {
         String[] lines = header.group(2).split("\n", 2);
         String error = lines[0];
         if (header.group(1).equals(PERMANENT)) {
-            Exception report =
-                    StackTrace.recorded(new PermanentFailureException(error), lines.length > 1 ? lines[1] : "");
+            Exception report = new PermanentFailureException(error);
+            readPermanent(error, lines.length > 1 ? lines[1] : "").attachTo(report);
             return Optional.of(new Failure(Kind.PERMANENT, where, report));
         }
         Duration delay = Duration.ofMillis(Long.parseLong(header.group(1)));
         return Optional.of(new Failure(Kind.WAIT, where, new RetryAfterException(error, delay), delay));
+    }
+
+    /** The error of any class but {@link PermanentFailureException} already begins with its name. The header has no SQL state. */
+    private static FailureRecord readPermanent(String error, String trace) {
+        Class<?> api = PermanentFailureException.class;
+        Matcher thrown = CLASS_NAME.matcher(trace);
+        if (thrown.lookingAt() && !thrown.group().equals(api.getName())) {
+            return new FailureRecord(thrown.group(1), error, /* sqlState= */ null, trace);
+        }
+        return new FailureRecord(api.getSimpleName(), api.getName() + ": " + error, /* sqlState= */ null, trace);
     }
 }
