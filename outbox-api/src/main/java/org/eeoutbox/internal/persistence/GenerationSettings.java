@@ -24,10 +24,20 @@ public record GenerationSettings(Map<String, ?> properties) {
     public boolean generatesTables() {
         String action = standard("database.action");
         boolean scripted = isScripted("create") && (!action.contains("drop") || isScripted("drop"));
-        boolean toFileOnly = value("eclipselink.ddl-generation.output-mode").equals("sql-script");
-        return Stream.of(
-                        scripted ? "" : action, value(HIBERNATE), toFileOnly ? "" : value("eclipselink.ddl-generation"))
+        return Stream.of(scripted ? "" : action, value(HIBERNATE), eclipseLinkAction())
                 .anyMatch(setting -> !READ_ONLY.contains(setting));
+    }
+
+    /**
+     * Whether a setting of any provider drops or empties the application's tables.
+     *
+     * @return {@code true} also if the application's script drops them
+     */
+    public boolean dropsTables() {
+        return hibernateDrops()
+                || eclipseLinkAction().contains("drop")
+                || value(HIBERNATE).equals("truncate")
+                || standard("database.action").equals("truncate");
     }
 
     /**
@@ -49,6 +59,11 @@ public record GenerationSettings(Map<String, ?> properties) {
      */
     public boolean hibernateUpdates() {
         return value(HIBERNATE).equals("update") || standard("database.action").equals("update");
+    }
+
+    private String eclipseLinkAction() {
+        boolean toFileOnly = value("eclipselink.ddl-generation.output-mode").equals("sql-script");
+        return toFileOnly ? "" : value("eclipselink.ddl-generation");
     }
 
     private boolean isScripted(String step) {

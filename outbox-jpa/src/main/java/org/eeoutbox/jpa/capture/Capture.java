@@ -119,10 +119,10 @@ public class Capture implements Outbox {
     }
 
     /**
-     * Checks that the EntityManager belongs to the unit that has the outbox's entities. Payara also finds out here which
-     * unit that is: it looks at the component that is being called, and when a transaction commits there may be none.
+     * Checks that the EntityManager belongs to the outbox's unit. Payara also finds out here which unit that is: it looks
+     * at the component that is being called, and when a transaction commits there may be none.
      *
-     * @throws OutboxConfigurationException if it belongs to another one
+     * @throws OutboxConfigurationException if it belongs to another one, or the provider is OpenJPA
      */
     void checkUnit(PersistenceUnit unit) {
         Metamodel metamodel;
@@ -134,6 +134,11 @@ public class Capture implements Outbox {
             throw e;
         }
         Component.PROVIDER.check(metamodel.getClass());
+        if (!unit.mapsEntity()) {
+            // The application has no other unit.
+            unit.refuseOpenJpa(metamodel, null);
+            return;
+        }
         try {
             metamodel.entity(EventRow.class);
         } catch (IllegalArgumentException e) {
@@ -356,13 +361,19 @@ public class Capture implements Outbox {
         events.forEach(event -> channels.add(event.shard().channel()));
         routes.check(sql, scope, channels);
         JdbcStore store = scope.store();
-        return store.name().equals(Tenants.DEFAULT_STORE)
+        return store.name().equals(Tenants.DEFAULT_STORE) && mapsEntity()
                 ? new EventWriter(sql, store.schema(), entities)
                 : new EventWriter(sql, store.schema());
     }
 
     void prepareEntity() {
-        entities.prepare(em);
+        if (mapsEntity()) {
+            entities.prepare(em);
+        }
+    }
+
+    private boolean mapsEntity() {
+        return deployment.persistenceUnit().mapsEntity();
     }
 
     void early(@Observes(during = TransactionPhase.BEFORE_COMPLETION) CapturedEvents events) {

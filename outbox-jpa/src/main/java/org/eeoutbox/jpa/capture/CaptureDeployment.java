@@ -122,7 +122,8 @@ public class CaptureDeployment {
         problems.attempt(() -> reader = ReaderSettings.read(config));
         problems.attempt(() -> {
             persistenceUnit = unit.get();
-            otherUnit = PersistenceUnit.other(loader);
+            // A unit without the entity is the application's only one.
+            otherUnit = persistenceUnit.mapsEntity() ? PersistenceUnit.other(loader) : Optional.empty();
         });
         // A class whose mapping is faulty would seem to be unmarked.
         if (allMapped) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>SQL statements are used instead with {@code outbox.capture=sql} or custom table names, for a transaction with a scheduled event
  * or more than four events, and for events fired during the provider's final flush. They are also used on Hibernate without
- * outbox-hibernate, and when settings change the mapping (OUTBOX-140).
+ * outbox-hibernate, when settings change the mapping (OUTBOX-140), and for a unit without the outbox's mapping file.
  */
 @NullMarked
 final class EntityCapture {

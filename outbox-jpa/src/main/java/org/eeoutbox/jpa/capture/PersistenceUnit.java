@@ -8,8 +8,10 @@ import static org.eeoutbox.jpa.wiring.UnitDescriptors.texts;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.host.Packaging;
 import org.eeoutbox.internal.persistence.GenerationSettings;
 import org.eeoutbox.jpa.wiring.UnitDescriptors;
+import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 
 /**
@@ -20,20 +22,23 @@ import org.w3c.dom.Element;
  * @param dataSource the host's name for its JTA data source; on a server a JNDI name, which is the platform's default if the unit names none
  * @param generatesTables whether the provider creates or drops the tables of entities
  * @param namesTenantResolver whether it has Hibernate's property for that
+ * @param mapsEntity whether it includes the outbox's mapping file; otherwise all events are written with SQL statements
  */
-public record PersistenceUnit(String name, String dataSource, boolean generatesTables, boolean namesTenantResolver) {
+public record PersistenceUnit(
+        String name, String dataSource, boolean generatesTables, boolean namesTenantResolver, boolean mapsEntity) {
 
-    /** What makes the outbox a part of a unit. */
+    /** What adds the outbox's entity to a unit. */
     public static final String MAPPING_FILE = UnitDescriptors.MAPPING_FILE;
 
     private static final String DEFAULT_DATA_SOURCE = "java:comp/DefaultDataSource";
 
-    /** Finds the one unit that includes the outbox's mapping file, and checks that it can serve. */
+    /** Finds the one unit that includes the outbox's mapping file, or else a WAR's only unit, and checks that it can serve. */
     static PersistenceUnit find(ClassLoader loader) {
+        List<Element> declared = all(loader);
         List<Element> units =
-                all(loader).stream().filter(UnitDescriptors::includesOutbox).toList();
+                declared.stream().filter(UnitDescriptors::includesOutbox).toList();
         if (units.isEmpty()) {
-            throw new OutboxConfigurationException(UnitDescriptors.missing());
+            return withoutMappingFile(declared);
         }
         if (units.size() > 1) {
             throw new OutboxConfigurationException(units.size()
@@ -41,6 +46,23 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                     + units.stream().map(unit -> unit.getAttribute("name")).toList() + "." + UnitDescriptors.fix());
         }
         return checked(units.get(0));
+    }
+
+    /**
+     * Only the entity could prove that the server has injected the right one of several units, and an EAR may have units
+     * that this module does not see.
+     */
+    private static PersistenceUnit withoutMappingFile(List<Element> declared) {
+        if (declared.size() != 1 || Packaging.isInEar(PersistenceUnit.class)) {
+            throw new OutboxConfigurationException(UnitDescriptors.missing());
+        }
+        Element only = declared.get(0);
+        PersistenceUnit unit = checked(only);
+        if (new GenerationSettings(properties(only)).dropsTables()) {
+            throw new OutboxConfigurationException(UnitDescriptors.missing() + " The unit '" + unit.name()
+                    + "' drops its tables, and without that line its pending events would outlive their data.");
+        }
+        return unit;
     }
 
     /** Names one of the application's other JTA units. */
@@ -52,11 +74,11 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                 .findFirst();
     }
 
-    /** Explains a failure to use the unit, if the provider's exception or metamodel shows that it is OpenJPA. */
-    void refuseOpenJpa(Object ofProvider, RuntimeException failure) {
+    /** Throws if the provider's exception or metamodel shows that it is OpenJPA. */
+    void refuseOpenJpa(Object ofProvider, @Nullable RuntimeException failure) {
         if (ofProvider.getClass().getName().startsWith("org.apache.openjpa.")) {
             throw new OutboxConfigurationException(
-                    "The persistence unit '" + name + "' runs on OpenJPA, which cannot read the outbox's mapping file."
+                    "The persistence unit '" + name + "' runs on OpenJPA, which the outbox does not support."
                             + " Add EclipseLink to the server, and write"
                             + " <provider>org.eclipse.persistence.jpa.PersistenceProvider</provider> into the unit.",
                     failure);
@@ -70,7 +92,9 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                     + " needs a unit with transaction-type=\"JTA\".");
         }
         GenerationSettings generation = new GenerationSettings(properties(unit));
-        if (generation.hibernateUpdates()
+        boolean mapsEntity = includesOutbox(unit);
+        if (mapsEntity
+                && generation.hibernateUpdates()
                 && PersistenceUnit.class.getResource("/org/eeoutbox/hibernate/HibernateIntegrator.class") == null) {
             throw new OutboxConfigurationException("The persistence unit '" + name + "' lets Hibernate update tables,"
                     + " which would alter outbox_event. Add org.eeoutbox:outbox-hibernate, or use a starter.");
@@ -80,6 +104,7 @@ public record PersistenceUnit(String name, String dataSource, boolean generatesT
                 name,
                 sources.isEmpty() || sources.get(0).isEmpty() ? DEFAULT_DATA_SOURCE : sources.get(0),
                 generation.generatesTables(),
-                properties(unit).containsKey("hibernate.tenant_identifier_resolver"));
+                properties(unit).containsKey("hibernate.tenant_identifier_resolver"),
+                mapsEntity);
     }
 }

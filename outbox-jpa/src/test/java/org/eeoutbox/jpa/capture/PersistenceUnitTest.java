@@ -26,7 +26,7 @@ class PersistenceUnitTest {
     void isTheUnitThatIncludesTheMappingFile() throws IOException {
         PersistenceUnit unit =
                 find(unit("a", "", "") + unit("b", "", "<jta-data-source>jdbc/b</jta-data-source>" + MAPPING));
-        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b", false, false));
+        assertThat(unit).isEqualTo(new PersistenceUnit("b", "jdbc/b", false, false, true));
     }
 
     @Test
@@ -36,13 +36,15 @@ class PersistenceUnitTest {
 
     @Test
     void isRefusedWhenNoneOrTwoIncludeIt() {
-        refused(unit("a", "", ""), "<mapping-file>");
+        refused("", "<mapping-file>");
+        refused(unit("a", "", "") + unit("b", "", ""), "<mapping-file>");
+        refused(unit("a", "", "") + unit("b", "transaction-type='RESOURCE_LOCAL'", ""), "<mapping-file>");
         refused(unit("a", "", MAPPING) + unit("b", "", MAPPING), "exactly one");
     }
 
     @Test
     void anApplicationThatIsNoEarGetsNoAdviceAboutEars() {
-        assertThatThrownBy(() -> find(unit("a", "", "")))
+        assertThatThrownBy(() -> find(unit("a", "", "") + unit("b", "", "")))
                 .hasMessageContaining(MAPPING)
                 .hasMessageNotContainingAny("EAR", "EJB");
     }
@@ -50,6 +52,41 @@ class PersistenceUnitTest {
     @Test
     void isRefusedWhenItIsResourceLocal() {
         refused(unit("a", "transaction-type='RESOURCE_LOCAL'", MAPPING), "RESOURCE_LOCAL");
+        refused(unit("a", "transaction-type='RESOURCE_LOCAL'", ""), "RESOURCE_LOCAL");
+    }
+
+    @Test
+    void theOnlyUnitNeedsNoMappingFile() throws IOException {
+        assertThat(find(unit("a", "", "<jta-data-source>jdbc/a</jta-data-source>")))
+                .isEqualTo(new PersistenceUnit("a", "jdbc/a", false, false, false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "jakarta.persistence.schema-generation.database.action,create",
+        "hibernate.hbm2ddl.auto,update",
+        "hibernate.hbm2ddl.auto,create-only",
+        "eclipselink.ddl-generation,create-or-extend-tables"
+    })
+    void aUnitThatKeepsItsDataNeedsNoMappingFile(String key, String value) throws IOException {
+        assertThat(find(unit("a", "", properties(key, value))).generatesTables()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "jakarta.persistence.schema-generation.database.action,drop-and-create",
+        "jakarta.persistence.schema-generation.database.action,drop",
+        "javax.persistence.schema-generation.database.action,drop-and-create",
+        "hibernate.hbm2ddl.auto,create",
+        "hibernate.hbm2ddl.auto,create-drop",
+        "hibernate.hbm2ddl.auto,truncate",
+        "eclipselink.ddl-generation,drop-and-create-tables"
+    })
+    void aUnitThatDropsItsTablesNeedsTheMappingFile(String key, String value) throws IOException {
+        assertThatThrownBy(() -> find(unit("a", "", properties(key, value))))
+                .isInstanceOf(OutboxConfigurationException.class)
+                .hasMessageContainingAll(MAPPING, "'a' drops its tables");
+        assertThat(find(unit("a", "", MAPPING + properties(key, value))).mapsEntity()).isTrue();
     }
 
     @ParameterizedTest

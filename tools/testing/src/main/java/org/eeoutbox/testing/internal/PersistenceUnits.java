@@ -97,11 +97,15 @@ final class PersistenceUnits implements JpaInjectionServices, AutoCloseable {
 
     private ScopedEntityManager unit(String name) {
         return units.stream()
-                .filter(unit -> name.isEmpty() ? unit.hasOutbox() : unit.name().equals(name))
+                .filter(unit -> name.isEmpty() ? isDefault(unit) : unit.name().equals(name))
                 .findFirst()
                 .map(unit -> started.get(unit.name()))
                 .orElseThrow(() -> new OutboxConfigurationException(
                         "There is no persistence unit '" + name + "'; known are " + started.keySet() + "."));
+    }
+
+    private boolean isDefault(UnitDescriptor unit) {
+        return unit.hasOutbox() || units.size() == 1;
     }
 
     @Override

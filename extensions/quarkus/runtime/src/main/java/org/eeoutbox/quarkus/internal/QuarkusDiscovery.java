@@ -109,7 +109,11 @@ public class QuarkusDiscovery {
     private PersistenceUnit describe(EntityManagerFactory unit) {
         boolean generates = new GenerationSettings(unit.getProperties()).generatesTables();
         return new PersistenceUnit(
-                PersistenceUnitUtil.DEFAULT_PERSISTENCE_UNIT_NAME, built.dataSource(), generates, false);
+                PersistenceUnitUtil.DEFAULT_PERSISTENCE_UNIT_NAME,
+                built.dataSource(),
+                generates,
+                /* namesTenantResolver= */ false,
+                /* mapsEntity= */ true);
     }
 
     /** A method that has changed hands since the build would be called by both, or by neither. */

@@ -118,7 +118,7 @@ class DeploymentErrorsIT {
     private static void addUnits() {
         add("local", capture(unit("sound", MAPPING).replace("name=", "transaction-type='RESOURCE_LOCAL' name=")));
         add("generation", capture(unit("generated", MAPPING + GENERATION)));
-        add("nounit", capture(unit("sound", "")));
+        add("nounit", capture(unit("sound", GENERATION)));
         add("twounits", capture(unit("sound", MAPPING) + unit("shards", MAPPING)));
         add("unmapped", capture(unit("sound", MAPPING) + unit("shards", "")));
     }
