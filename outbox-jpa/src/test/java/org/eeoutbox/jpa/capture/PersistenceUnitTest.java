@@ -69,7 +69,8 @@ class PersistenceUnitTest {
         "eclipselink.ddl-generation,create-or-extend-tables"
     })
     void aUnitThatKeepsItsDataNeedsNoMappingFile(String key, String value) throws IOException {
-        assertThat(find(unit("a", "", properties(key, value))).generatesTables()).isTrue();
+        assertThat(find(unit("a", "", properties(key, value))).generatesTables())
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -86,7 +87,8 @@ class PersistenceUnitTest {
         assertThatThrownBy(() -> find(unit("a", "", properties(key, value))))
                 .isInstanceOf(OutboxConfigurationException.class)
                 .hasMessageContainingAll(MAPPING, "'a' drops its tables");
-        assertThat(find(unit("a", "", MAPPING + properties(key, value))).mapsEntity()).isTrue();
+        assertThat(find(unit("a", "", MAPPING + properties(key, value))).mapsEntity())
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -73,12 +73,14 @@ class UnmappedUnitTest {
         void sellAndFailAtTheCommit(String item) {
             sell(item);
             Capture.flush(registry);
-            assertThat(em.createNativeQuery("SELECT type FROM outbox_event").getResultList()).hasSize(1);
+            assertThat(em.createNativeQuery("SELECT type FROM outbox_event").getResultList())
+                    .hasSize(1);
             em.createQuery("SELECT i FROM Invoice i", Invoice.class).getSingleResult().item = "invalid";
         }
 
         List<String> items() {
-            return em.createQuery("SELECT i.item FROM Invoice i ORDER BY i.id", String.class).getResultList();
+            return em.createQuery("SELECT i.item FROM Invoice i ORDER BY i.id", String.class)
+                    .getResultList();
         }
     }
 
@@ -96,13 +98,19 @@ class UnmappedUnitTest {
 
     @Tag("guard")
     @ParameterizedTest
-    @ValueSource(strings = {"org.eclipse.persistence.jpa.PersistenceProvider", "org.hibernate.jpa.HibernatePersistenceProvider"})
+    @ValueSource(
+            strings = {
+                "org.eclipse.persistence.jpa.PersistenceProvider",
+                "org.hibernate.jpa.HibernatePersistenceProvider"
+            })
     void anEventCommitsAndRollsBackWithTheData(String provider) throws Exception {
         try (KitLog log = new KitLog()) {
             start("<persistence-unit name='shop'><provider>" + provider + "</provider></persistence-unit>");
             TestOutbox outbox = new TestOutbox(container);
             Sales sales = container.beans().select(Sales.class).get();
-            outbox.inTransaction(() -> sales.em.createNativeQuery("ALTER TABLE Invoice ADD CHECK (item <> 'invalid')").executeUpdate());
+            outbox.inTransaction(() -> sales.em
+                    .createNativeQuery("ALTER TABLE Invoice ADD CHECK (item <> 'invalid')")
+                    .executeUpdate());
 
             outbox.inRolledBackTransaction(() -> sales.sell("rolled back"));
             assertThatThrownBy(() -> outbox.inTransaction(() -> sales.sellAndFailAtTheCommit("failed")))
@@ -121,6 +129,19 @@ class UnmappedUnitTest {
 
     @Test
     @Tag("full")
+    void theUnitNeedsNoEntities() throws Exception {
+        start("<persistence-unit name='shop'><exclude-unlisted-classes/></persistence-unit>");
+        TestOutbox outbox = new TestOutbox(container);
+        Sales sales = container.beans().select(Sales.class).get();
+
+        outbox.inTransaction(() -> sales.placed.fire(new OrderPlaced("ann", "book")));
+
+        assertThat(sales.em.getMetamodel().getEntities()).isEmpty();
+        assertThat(outbox.committed()).hasSize(1);
+    }
+
+    @Test
+    @Tag("full")
     void oneOfSeveralUnitsNeedsTheLine() {
         assertThatThrownBy(() -> start("<persistence-unit name='shop'/><persistence-unit name='stock'/>"))
                 .hasStackTraceContaining("No persistence unit of the application includes the outbox");
@@ -130,8 +151,11 @@ class UnmappedUnitTest {
     private void start(String units) throws Exception {
         Path file = folder.resolve(UnitDescriptors.FILE);
         Files.createDirectories(folder.resolve("META-INF"));
-        Files.writeString(file, "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>" + units + "</persistence>");
-        Deployment deployment = Deployment.of(UnmappedUnitTest.class).change(List.of(Sales.class, Invoice.class, OrderPlaced.class), List.of());
+        Files.writeString(
+                file,
+                "<persistence xmlns='https://jakarta.ee/xml/ns/persistence' version='3.0'>" + units + "</persistence>");
+        Deployment deployment = Deployment.of(UnmappedUnitTest.class)
+                .change(List.of(Sales.class, Invoice.class, OrderPlaced.class), List.of());
         Thread.currentThread().setContextClassLoader(new ClassLoader(original) {
             @Override
             public Enumeration<URL> getResources(String name) throws IOException {

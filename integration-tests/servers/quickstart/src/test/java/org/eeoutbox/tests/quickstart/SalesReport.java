@@ -18,6 +18,7 @@ public class SalesReport {
 
     @GET
     public String ids() {
-        return String.join(",", em.createQuery("SELECT s.id FROM Sale s", String.class).getResultList());
+        return String.join(
+                ",", em.createQuery("SELECT s.id FROM Sale s", String.class).getResultList());
     }
 }

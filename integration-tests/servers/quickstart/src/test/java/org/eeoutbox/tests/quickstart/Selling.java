@@ -79,6 +79,8 @@ public class Selling {
     @GET
     @Path("pending")
     public String pending() {
-        return em.createNativeQuery("SELECT COUNT(*) FROM outbox_event").getSingleResult().toString();
+        return em.createNativeQuery("SELECT COUNT(*) FROM outbox_event")
+                .getSingleResult()
+                .toString();
     }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
@@ -54,7 +55,14 @@ class UnmappedUnitIT {
             assertThat(server.logText()).doesNotContain("OUTBOX-140", "OUTBOX-346");
 
             assertRefused(server, withOutbox("dropping", entityJar("drop-and-create")), "'sales' drops its tables");
-            assertRefused(server, ear(withOutbox("module", shared)), "In an EAR");
+            // Payara Micro's autodeployment does not recognize the EAR.
+            if (kind != Server.PAYARA_MICRO) {
+                assertRefused(server, ear(withOutbox("module", shared)), "In an EAR");
+            }
+            if (kind == Server.LIBERTY) {
+                assertThat(server.tryDeploy(looseApplication(withOutbox("dev", shared))))
+                        .isTrue();
+            }
         }
     }
 
@@ -101,7 +109,9 @@ class UnmappedUnitIT {
         try (InputStream in = Sale.class.getResourceAsStream("/" + entity)) {
             Files.copy(in, root.resolve(entity));
         }
-        Files.writeString(Files.createDirectories(root.resolve("META-INF")).resolve("persistence.xml"), UNIT.formatted(generation));
+        Files.writeString(
+                Files.createDirectories(root.resolve("META-INF")).resolve("persistence.xml"),
+                UNIT.formatted(generation));
         return root;
     }
 
@@ -121,6 +131,21 @@ class UnmappedUnitIT {
                         outbox.consumer.sales.batch-size=50
                         """)
                 .path();
+    }
+
+    /** Describes a WAR as {@code mvn liberty:dev} does, with its libraries in a Maven repository. */
+    private Path looseApplication(Path war) throws IOException {
+        Path repository = Files.createDirectories(directory.resolve("repository/org/eeoutbox"));
+        StringBuilder xml = new StringBuilder("<archive>");
+        try (FileSystem content = FileSystems.newFileSystem(war);
+                Stream<Path> entries = Files.walk(content.getPath("/"))) {
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                Path copy =
+                        Files.copy(entry, repository.resolve(entry.getFileName().toString()));
+                xml.append("<file sourceOnDisk='%s' targetInArchive='%s'/>".formatted(copy, entry));
+            }
+        }
+        return Files.writeString(directory.resolve(war.getFileName() + ".xml"), xml.append("</archive>"));
     }
 
     private Path ear(Path war) throws IOException {
