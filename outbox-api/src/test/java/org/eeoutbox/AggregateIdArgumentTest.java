@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import jakarta.persistence.Entity;
 import java.math.BigInteger;
+import java.nio.CharBuffer;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -52,7 +53,7 @@ class AggregateIdArgumentTest {
                 arguments(BigInteger.TEN, "10"),
                 arguments(uuid, uuid.toString()),
                 arguments("0", "0"),
-                arguments(new StringBuilder("a"), "a"),
+                arguments(CharBuffer.wrap("a"), "a"),
                 arguments(Region.NORTH, "NORTH"),
                 arguments(new OrderId(42L), "42"),
                 arguments(new Slot("first", 0), "0"));

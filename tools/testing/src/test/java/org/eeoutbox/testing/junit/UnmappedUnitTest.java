@@ -73,8 +73,9 @@ class UnmappedUnitTest {
         void sellAndFailAtTheCommit(String item) {
             sell(item);
             Capture.flush(registry);
-            assertThat(em.createNativeQuery("SELECT type FROM outbox_event").getResultList())
-                    .hasSize(1);
+            List<?> written =
+                    em.createNativeQuery("SELECT type FROM outbox_event").getResultList();
+            assertThat(written).hasSize(1);
             em.createQuery("SELECT i FROM Invoice i", Invoice.class).getSingleResult().item = "invalid";
         }
 
