@@ -52,6 +52,7 @@ class ClassReferencesTest {
             System.out.println(System.currentTimeMillis());
         }
 
+        @SuppressWarnings("UnnecessaryStringBuilder") // The test looks for this call.
         List<Supplier<?>> suppliers() {
             return List.of(
                     () -> Locale.ROOT, () -> new StringBuilder().append(System.nanoTime()), System::lineSeparator);
