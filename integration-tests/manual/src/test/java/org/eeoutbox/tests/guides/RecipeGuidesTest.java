@@ -44,7 +44,7 @@ class RecipeGuidesTest {
     }
 
     @Test
-    void aQuarantinedDayIsFoundAndRepublished() throws Exception {
+    void aQuarantinedDayIsFoundAndRetried() throws Exception {
         try (Application shop = new Project()
                 .java(Guide.quote(RECURRING, "java", "record ReportDue"))
                 .java(Guide.quote(RECURRING, "java", "class DailyReport"))
@@ -63,7 +63,7 @@ class RecipeGuidesTest {
             assertThatThrownBy(shop.outbox()::relay).isInstanceOf(ConsumerFailedException.class);
             String id = shop.rows("SELECT id FROM outbox_quarantine").get(0);
 
-            assertThat(shop.outboxctl(Guide.quote(RECURRING, "sh", "republish").replace("ID", id)))
+            assertThat(shop.outboxctl(Guide.quote(RECURRING, "sh", "retry ID").replace("ID", id)))
                     .contains("report.due");
             shop.outbox().relay();
 
