@@ -68,7 +68,7 @@ class QuarkusBrowserIT {
             return text().contains("Show events");
         });
         click("Show events");
-        follow(By.cssSelector("main a[href*='/event?']"));
+        follow(By.cssSelector("main a[href*='/event/']"));
         click("Repair");
         browser.findElement(By.name("reason")).sendKeys("Wrong total");
         click("Open editor");
