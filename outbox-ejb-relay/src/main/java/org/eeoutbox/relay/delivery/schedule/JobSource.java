@@ -43,14 +43,14 @@ public final class JobSource {
      * and {@code onWithdrawal} runs. That happens under the scheduler's lock, so it must not block.
      */
     public DeliveryJob submit(Object lane, DeliveryJob.Task task, Runnable onWithdrawal) {
-        DeliveryJob job = new DeliveryJob(this, lane, task);
-        jobs.locked(() -> {
-            if (capacity() <= 0) {
+        return jobs.read(() -> {
+            boolean beyondCapacity = capacity() <= 0;
+            DeliveryJob job = submit(lane, task);
+            if (beyondCapacity) {
                 lookAhead.add(new LookAhead.Queued(job, onWithdrawal, jobs.now()));
             }
-            jobs.lanes.add(job);
+            return job;
         });
-        return job;
     }
 
     void withdrawOverdueJobs(long now) {
