@@ -45,6 +45,20 @@ public enum Server {
         new ShopClient(server.resolve("shop/api/")).assertDeliversWithWarnings(log, warnings);
     }
 
+    /** Starts WildFly, Open Liberty or else Payara Micro without an application, for a test that deploys its own. */
+    AppServer startEmpty(Path directory) throws IOException {
+        return switch (this) {
+            case WILDFLY -> WildFly.in(directory).start();
+            case LIBERTY -> liberty(directory, xml -> xml).start();
+            default ->
+                PayaraMicro.builder()
+                        .quickStart()
+                        .directory(directory.resolve("server"))
+                        .autodeploy()
+                        .start();
+        };
+    }
+
     private AppServer start(Path archive, Path directory) throws IOException {
         return switch (this) {
             case PAYARA_SERVER ->

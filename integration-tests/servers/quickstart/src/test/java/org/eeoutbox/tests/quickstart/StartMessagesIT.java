@@ -13,9 +13,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Http;
-import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
-import org.eeoutbox.lab.WildFly;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,17 +65,7 @@ class StartMessagesIT {
         Path war = War.copy(GettingStarted.LOCAL_WAR, directory)
                 .withClass(Unscoped.class)
                 .path();
-        try (AppServer server =
-                switch (kind) {
-                    case WILDFLY -> WildFly.in(directory).start();
-                    case LIBERTY -> Server.liberty(directory, xml -> xml).start();
-                    default ->
-                        PayaraMicro.builder()
-                                .quickStart()
-                                .directory(directory.resolve("server"))
-                                .autodeploy()
-                                .start();
-                }) {
+        try (AppServer server = kind.startEmpty(directory)) {
             assertThat(server.tryDeploy(war)).isFalse();
             assertThat(server.awaitLog(0, "The class .*Unscoped has an @Incoming method.*"))
                     .contains("Add @ApplicationScoped");

@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
-import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
-import org.eeoutbox.lab.WildFly;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +45,7 @@ class UnmappedUnitIT {
     @EnumSource(names = {"PAYARA_MICRO", "WILDFLY", "LIBERTY"})
     void theOnlyUnitOfAWarNeedsNoMappingFile(Server kind) throws Exception {
         Path shared = entityJar("create");
-        try (AppServer server = start(kind)) {
+        try (AppServer server = kind.startEmpty(directory)) {
             server.deploy(withOutbox("shop", shared));
             server.deploy(withoutOutbox("office", shared).path());
 
@@ -86,19 +84,6 @@ class UnmappedUnitIT {
         int from = server.logText().length();
         assertThat(server.tryDeploy(archive)).as("%s is deployed", archive).isFalse();
         assertThat(server.logText().substring(from)).contains(REFUSAL, reason);
-    }
-
-    private AppServer start(Server kind) throws IOException {
-        return switch (kind) {
-            case WILDFLY -> WildFly.in(directory).start();
-            case LIBERTY -> Server.liberty(directory, xml -> xml).start();
-            default ->
-                PayaraMicro.builder()
-                        .quickStart()
-                        .directory(directory.resolve("server"))
-                        .autodeploy()
-                        .start();
-        };
     }
 
     /** Returns the jar's content as a directory. */
