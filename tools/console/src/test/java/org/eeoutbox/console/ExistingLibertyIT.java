@@ -26,18 +26,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/guide/existing-application.md, from a server whose only features are MicroProfile and persistence. */
+/** Follows the manual, from a server whose only features are MicroProfile and persistence. */
 class ExistingLibertyIT {
 
     private static final Markdown SECTION =
-            Markdown.page("docs/guide/existing-application.md").section("Open Liberty");
+            Markdown.page("docs/topics/servers.md").section("Open Liberty");
     private static final String SERVER = """
             <server>
               <featureManager>
                 <feature>microProfile-6.1</feature>
                 <feature>persistence-3.1</feature>
               </featureManager>
-              <library id="postgresql"><file name="postgresql.jar"/></library>
               <basicRegistry id="basic" realm="shop">
                 <user name="clerk" password="${env.CONSOLE_PASSWORD}"/>
               </basicRegistry>
@@ -78,12 +77,14 @@ class ExistingLibertyIT {
     }
 
     private static String serverXml(Postgres postgres) {
-        String dataSource = block("<dataSource")
+        String dataSource = block("<library")
+                .replace("/path/to/", "")
                 .replace("jdbc:postgresql://localhost/shop", postgres.jdbcUrl().replaceFirst("\\?.*", ""))
                 .replace("user=\"shop\"", "user=\"" + postgres.user() + '"')
                 .replace("secret", postgres.password());
+        String userAndGroup = Manual.CONSOLE.block("<basicRegistry>").split("</?basicRegistry>", -1)[1];
         return SERVER.replace("</featureManager>", block("<feature>") + "</featureManager>")
-                .replace("</basicRegistry>", block("<user ") + "</basicRegistry>")
+                .replace("</basicRegistry>", userAndGroup + "</basicRegistry>")
                 .replace("</server>", dataSource + block("<mpMetrics") + "</server>");
     }
 
@@ -95,7 +96,7 @@ class ExistingLibertyIT {
                         Checkout.root().resolve("integration-tests/servers/quickstart-local/target/shop.war"),
                         directory)
                 .withResource("META-INF/persistence.xml", unit)
-                .withFile("WEB-INF/web.xml", block("<web-app"));
+                .withFile("WEB-INF/web.xml", Manual.CONSOLE.block("<login-config>"));
         for (Class<?> type : List.of(ConsoleServlet.class, Mustache.class, DiffUtils.class)) {
             war.withLibrary(Classpath.jar(type.getName()));
         }

@@ -9,7 +9,6 @@ import org.slf4j.MDC;
 
 class ExistingApplicationGuideTest {
     private static final String ON_WILDFLY = "ExistingWildFlyIT runs it.";
-    private static final String ON_LIBERTY = "ExistingLibertyIT runs it.";
     private static final String WITH_MAVEN = "ExistingTestsIT builds a project with it.";
 
     @RegisterExtension
@@ -18,15 +17,6 @@ class ExistingApplicationGuideTest {
             .notRun("Flyway.configure", "ProductionPath runs it.")
             .notRun("<persistence-context-ref>", ON_WILDFLY)
             .notRun("default-unit", ON_WILDFLY)
-            .notRun("max-pool-size", ON_WILDFLY)
-            .notRun("micrometer", ON_WILDFLY)
-            .notRun("localhost:9990", ON_WILDFLY)
-            .notRun("<feature>", ON_LIBERTY)
-            .notRun("<dataSource", ON_LIBERTY)
-            .notRun("<mpMetrics", ON_LIBERTY)
-            .notRun("localhost:9080", ON_LIBERTY)
-            .notRun("outbox-operator", ON_LIBERTY)
-            .notRun("<login-config>", ON_LIBERTY)
             .notRun("expressly", WITH_MAVEN)
             .notRun("vintage", WITH_MAVEN)
             .notRun("hibernate-core", WITH_MAVEN)

@@ -19,10 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/guide/existing-application.md on a running WildFly, with an application that has two persistence units. */
+/** Follows the manual on a running WildFly, with an application that has two persistence units. */
 class ExistingWildFlyIT {
 
     private static final Markdown PAGE = Markdown.page("docs/guide/existing-application.md");
+    private static final Markdown SERVERS = Markdown.page("docs/topics/servers.md");
+    private static final Markdown MONITORING = SERVERS.section("Health and metrics on WildFly");
     private static final String UNITS = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="legacy">
@@ -57,7 +59,10 @@ class ExistingWildFlyIT {
                     .orElseThrow()
                     .group(1);
             String commands = "connect " + management + "\n"
-                    + String.join("", PAGE.section("WildFly").code("text"));
+                    + SERVERS.section("A data source that WildFly already has")
+                            .code("text")
+                            .get(0)
+                    + MONITORING.code("text").get(0);
             wildFly.runScript(Files.writeString(directory.resolve("page.cli"), commands));
 
             Path refused = shop("", "");
@@ -72,7 +77,8 @@ class ExistingWildFlyIT {
             await().atMost(ShopClient.TIMEOUT)
                     .until(() -> shop.get("orders/invoices").contains("19.99"));
 
-            List<String> urls = PAGE.code("sh")
+            List<String> urls = MONITORING
+                    .code("sh")
                     .get(0)
                     .replace("curl localhost:9990", "http://" + management)
                     .lines()
