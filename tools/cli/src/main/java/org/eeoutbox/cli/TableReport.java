@@ -22,10 +22,11 @@ final class TableReport implements Report {
 
     private static final int LONGEST_CELL = 60;
     private static final int LONGEST_ID = 255;
-    // The qualified names of the method, the exception and the event's class can take 250 characters before an error
-    // gives
-    // its cause. As the last column, it shifts no other.
-    private static final int LONGEST_ERROR = 600;
+    /**
+     * Qualified names can take 250 characters before an error gives its cause. A list has only an error's beginning, so one
+     * that fills it ends with an ellipsis.
+     */
+    private static final int LONGEST_ERROR = EventInfo.Failure.LISTED_ERROR - 1;
 
     private static final List<String> HEADER = List.of(
             "ID", "CHANNEL", "CONSUMER", "AGGREGATE", "SEQUENCE", "TYPE", "SINCE", "WAITING", "ATTEMPTS", "ERROR");
@@ -75,13 +76,12 @@ final class TableReport implements Report {
                 event.since().toString(),
                 event.waiting().map(waiting -> cell(EventText.waiting(waiting))).orElse(""),
                 event.failure().map(failure -> "" + failure.attempts()).orElse(""),
-                event.failure()
-                        .map(failure -> Texts.cell(problem(event, failure), LONGEST_ERROR))
-                        .orElse(""));
+                event.failure().map(failure -> problem(event, failure)).orElse(""));
     }
 
     private static String problem(EventInfo event, EventInfo.Failure failure) {
-        return (event.hasFailed() ? failure.kind() + ": " : "") + failure.error();
+        return (event.hasFailed() ? Texts.cell(failure.kind(), LONGEST_ERROR) + ": " : "")
+                + Texts.cell(failure.error(), LONGEST_ERROR);
     }
 
     private static String cell(String text) {
