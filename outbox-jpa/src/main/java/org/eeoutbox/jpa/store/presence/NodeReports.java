@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
@@ -266,12 +267,23 @@ public final class NodeReports {
                 .toList();
     }
 
+    /** A node renews its row and its report at different moments, so after a crash the row may count for a little longer. */
+    private boolean fellSilentAtOnce(Unreported node) {
+        Instant earliest = node.seenAt().minus(Liveness.NODE_RENEWAL.multipliedBy(2));
+        return nodes.stream()
+                .anyMatch(same ->
+                        same.report().id().equals(node.id()) && same.seenAt().isAfter(earliest));
+    }
+
     /** Lists the nodes for operators, those that run first. */
     public List<NodeSummary> summaries() {
         List<NodeSummary> all = new ArrayList<>();
         Set<UUID> hidden = new HashSet<>(obsolete());
         running().forEach(node -> all.add(summary(node, "running")));
         for (Unreported node : unreported) {
+            if (fellSilentAtOnce(node)) {
+                continue;
+            }
             hidden.add(node.id());
             all.add(new NodeSummary(node.id().toString(), "unreported", null, node.seenAt(), List.of(), List.of()));
         }

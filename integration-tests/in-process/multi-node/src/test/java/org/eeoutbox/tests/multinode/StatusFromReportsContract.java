@@ -227,6 +227,16 @@ abstract class StatusFromReportsContract extends Releases {
     }
 
     @Test
+    void aKilledNodeIsSilentWhileItsLastHeartbeatStillCounts() throws SQLException {
+        reporting(Placed.class, Billing.class).node().stopHeartbeats();
+        database.execute(
+                "UPDATE outbox_report SET seen_at = CURRENT_TIMESTAMP - INTERVAL '61' SECOND",
+                "UPDATE outbox_node SET seen_at = CURRENT_TIMESTAMP - INTERVAL '46' SECOND");
+
+        assertThat(overview().nodes()).extracting(NodeSummary::state).containsExactly("silent");
+    }
+
+    @Test
     void lockedReportsHoldUpNeitherDeliveryNorTheStop() throws SQLException {
         Release release = reporting(Placed.class, Billing.class);
         try (Connection session = database.operator.getConnection()) {
