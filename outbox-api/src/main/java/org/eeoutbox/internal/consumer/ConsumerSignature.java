@@ -30,6 +30,9 @@ import org.jspecify.annotations.NullMarked;
 public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
 
     private static final String MESSAGING = "org.eclipse.microprofile.reactive.messaging.";
+    private static final String[] ASYNCHRONOUS = {
+        "jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous"
+    };
 
     /**
      * Resolves a method of a bean.
@@ -229,7 +232,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
      * @return whether it is the {@code @Asynchronous} of EJB or of Jakarta Concurrency
      */
     public boolean isAsynchronous() {
-        return has("jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
+        return has(ASYNCHRONOUS);
     }
 
     /**
@@ -243,6 +246,7 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
                 + " of channel '" + String.join("', '", channels())
                 + "' is @Asynchronous, so its events could be acked before they are processed. A consumer already runs"
                 + " in the background. Remove @Asynchronous"
+                + (has(Stream.of(method()), ASYNCHRONOUS) ? "" : " from its class")
                 + (Future.class.isAssignableFrom(method().getReturnType()) ? ", and return void." : "."));
     }
 

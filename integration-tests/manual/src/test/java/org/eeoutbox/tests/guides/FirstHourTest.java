@@ -70,6 +70,20 @@ class FirstHourTest {
     }
 
     @Test
+    void theMessageSaysWhenTheClassIsAsynchronous() throws Exception {
+        Project project = new Project().java("""
+                @ApplicationScoped @jakarta.ejb.Asynchronous
+                public class Mailer {
+                    @Incoming("orders") @Idempotent("mail")
+                    public void mail(OrderPlaced event) {}
+                }
+                """);
+
+        assertThat(catchThrowable(() -> project.deploy().close()))
+                .hasMessageContaining("Remove @Asynchronous from its class.");
+    }
+
+    @Test
     void theExtensionsSeeEveryTypeWithoutANoticeFromWeld() throws Exception {
         List<String> logged = new CopyOnWriteArrayList<>();
         Logger logger = Logger.getLogger("org.jboss.weld.Event");
