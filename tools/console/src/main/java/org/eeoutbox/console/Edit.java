@@ -51,13 +51,17 @@ record Edit(EventContent before, EventContent after, boolean parked, Optional<St
         return new Edit(stored, edited, parked, in.optional("fingerprint"));
     }
 
-    /** Without the field {@code metadata}, the field {@code headers} replaces all headers. */
+    /** A parked event needs its metadata to reach its consumer, so they stay unless one of the fields has others. */
     private static String headers(String stored, boolean parked, Parameters in) {
+        HeaderFields shown = HeaderFields.split(stored, parked);
         String metadata = in.optional("metadata").orElse(null);
         if (metadata == null) {
-            return in.values().getOrDefault("headers", stored);
+            String given = in.values().getOrDefault("headers", stored);
+            if (!shown.hasMetadata() || HeaderFields.split(given, parked).hasMetadata()) {
+                return given;
+            }
+            metadata = shown.metadata();
         }
-        HeaderFields shown = HeaderFields.split(stored, parked);
         HeaderFields edited = new HeaderFields(in.values().getOrDefault("headers", shown.headers()), metadata);
         return edited.equals(shown) ? stored : edited.joined();
     }

@@ -29,6 +29,10 @@ record HeaderFields(String headers, String metadata) {
         return new HeaderFields(ConsoleJson.write(headers), ConsoleJson.write(metadata));
     }
 
+    boolean hasMetadata() {
+        return !parse("metadata", metadata).isEmpty();
+    }
+
     String joined() {
         Map<String, String> all = parse("metadata", metadata);
         all.putAll(parse("headers", headers));

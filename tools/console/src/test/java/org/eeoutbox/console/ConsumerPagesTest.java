@@ -179,6 +179,16 @@ class ConsumerPagesTest extends EmbeddedConsole {
     }
 
     @Test
+    void aScriptsHeadersWithoutMetadataLeaveTheEventDeliverable() {
+        TABLES.park(CHANNEL, "1");
+
+        OPERATOR.api(
+                "repair", Map.of("id", Tables.POISON.toString(), "reason", "r", "headers", Map.of("region", "eu")));
+
+        assertThat(TABLES.poison().headers().orElseThrow()).contains("region", "ce.id", "ce.type");
+    }
+
+    @Test
     void aWaitAtAConsumersRequestIsExplained() {
         TABLES.postpone("retry", "retry-after");
 
