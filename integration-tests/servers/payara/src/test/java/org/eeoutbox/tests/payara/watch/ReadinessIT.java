@@ -73,7 +73,7 @@ class ReadinessIT {
         eventually().until(() -> call("GET", "/health/ready").statusCode() == 200);
 
         assertThat(call("GET", "/health/ready").body())
-                .contains("setting " + SharedSettings.KEY, CHANNEL + "security.protocol");
+                .contains("setting " + SharedSettings.KEY, "mp.messaging.connector.smallrye-kafka.security.protocol");
     }
 
     private void awaitMetric(String name) {

@@ -5,11 +5,11 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Stands for the server's settings, where a key of a channel with a similar name may be another application's. */
+/** Stands for the server's settings, where a key of another Kafka connector may be another application's. */
 @NullMarked
 public class SharedSettings implements ConfigSource {
 
-    static final String KEY = "mp.messaging.outgoing.redy.security.protocol";
+    static final String KEY = "mp.messaging.connector.outbox-kafka.security.protocol";
 
     @Override
     public Set<String> getPropertyNames() {
