@@ -66,7 +66,7 @@ class PayaraIT extends ServerContract {
         }
     }
 
-    private static void find(Browser browser) throws IOException {
+    private void find(Browser browser) throws IOException {
         await("the overview's own refresh")
                 .atMost(TIMEOUT)
                 .until(() -> browser.text("main").contains("1 quarantined event"));
@@ -80,12 +80,14 @@ class PayaraIT extends ServerContract {
         browser.activate("Show events");
         browser.check("events");
         browser.activate("order 4711");
-        assertThat(browser.text("main")).contains("must not be negative", "blocked by an earlier event");
+        assertThat(browser.text("main")).contains("must not be negative", "It waits behind an earlier event");
         browser.check("aggregate");
         browser.activate("payments");
+        assertThat(browser.text(".timeline")).contains("#2 payment.received");
+        browser.open(console().resolve("timeline?channel=payments@ledger&aggregateType=order&aggregateId=4711"));
         assertThat(browser.text(".timeline")).contains("blocked by #2");
         browser.check("timeline");
-        browser.activate("Event #2");
+        browser.activate("#2");
         browser.check("event");
     }
 
