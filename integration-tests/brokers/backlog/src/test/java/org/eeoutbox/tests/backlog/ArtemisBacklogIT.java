@@ -1,10 +1,8 @@
 package org.eeoutbox.tests.backlog;
 
 import org.eeoutbox.lab.ArtemisBroker;
-import org.junit.jupiter.api.Tag;
 
 /** JMS on Artemis. */
-@Tag("smoke")
 class ArtemisBacklogIT extends BacklogContract {
     @Override
     Setup start() {

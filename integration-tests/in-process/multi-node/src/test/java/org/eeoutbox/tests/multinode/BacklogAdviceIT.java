@@ -18,7 +18,6 @@ import org.eeoutbox.operations.OutboxOperations;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +53,6 @@ class BacklogAdviceIT extends Releases {
 
     /** The last two cases divert billing, whose calls then outlast {@code slow-after}, so its backlog is of parked events. */
     @ParameterizedTest
-    @Tag("smoke")
     @CsvSource({
         "LOCAL, false, 4min, orders",
         "LOCAL, true, 4min, orders",
