@@ -235,7 +235,10 @@ class LongTransactionsIT {
                 "outbox.consumer.slow-after",
                 SLOW_AFTER.toString(),
                 "outbox.attempts.max",
-                "1");
+                "1",
+                // The breaker would hold the last attempt back for twice the duration of a slow failure.
+                "outbox.consumer.circuit-breaker",
+                "false");
         try (Application application = new Application(
                 database.nodes, config, List.of(Placed.class, Shop.Orders.class, consumer, Shop.Shipping.class))) {
             application.call(() -> {
