@@ -16,6 +16,7 @@ import org.eeoutbox.lab.DatabaseServer;
 public final class ProductionDatabase implements AutoCloseable {
 
     private static final String PASSWORD = "secret";
+    private static final int MAX_ATTEMPTS = 5;
 
     private final DatabaseServer server;
     private final boolean mySql;
@@ -67,11 +68,25 @@ public final class ProductionDatabase implements AutoCloseable {
         return Proxies.of(DataSource.class, (method, arguments) -> DriverManager.getConnection(url));
     }
 
-    /** As the owner. */
+    /** As the owner, each in its own transaction. */
     public void execute(String... statements) throws SQLException {
         try (Connection connection = server.dataSource().getConnection()) {
             for (String statement : statements) {
+                executeDespiteDeadlocks(connection, statement);
+            }
+        }
+    }
+
+    /** A test's update of a whole table locks its rows in another order than a running relay does. */
+    private void executeDespiteDeadlocks(Connection connection, String statement) throws SQLException {
+        for (int attempt = 1; ; attempt++) {
+            try {
                 Sql.verbatim(connection).execute(statement);
+                return;
+            } catch (SQLException e) {
+                if (attempt == MAX_ATTEMPTS || !(mySql ? "40001" : "40P01").equals(e.getSQLState())) {
+                    throw e;
+                }
             }
         }
     }
