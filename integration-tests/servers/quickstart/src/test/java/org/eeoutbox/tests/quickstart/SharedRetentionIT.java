@@ -70,7 +70,7 @@ class SharedRetentionIT {
         sql.execute("INSERT INTO outbox_published (channel, shard, position, id, aggregatetype, aggregateid, type,"
                 + " schema_version, content_type, occurred_at, published_at) SELECT channel, 0, 1, gen_random_uuid(),"
                 + " 'order', age, 'order.placed', 1, 'text/plain', now(), now() - CAST(age AS interval)"
-                + " FROM outbox_channel, unnest(ARRAY['20 days', '40 days']) age");
+                + " FROM outbox_channel, unnest(ARRAY['20 days', '40 days']) age WHERE channel = 'orders'");
     }
 
     private static War war(Path directory, String name, String config) throws IOException {
