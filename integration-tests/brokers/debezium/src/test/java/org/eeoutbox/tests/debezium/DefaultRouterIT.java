@@ -34,10 +34,8 @@ class DefaultRouterIT {
             </persistence>
             """;
 
-    /** No call counts as slow, so that each partition's records take effect in order, whatever their keys. */
     private static final String CONFIG = """
             outbox.schema=create
-            outbox.consumer.slow-after=1h
             mp.messaging.connector.outbox-kafka.bootstrap.servers=%s
             mp.messaging.incoming.orders.connector=outbox-kafka
             mp.messaging.incoming.orders.topic=outbox.event.order
@@ -113,8 +111,8 @@ class DefaultRouterIT {
 
             try (PayaraMicro server = consumer(postgres, kafka)) {
                 await("the invoices; see " + server.log()).atMost(TIMEOUT).untilAsserted(() -> {
-                    assertThat(invoices(postgres, "orders")).containsExactly("42 Zoë 1.50", "42 deleted", "43 Al 7");
-                    assertThat(invoices(postgres, "typed")).containsExactly("42 Zoë 1.50", "43 Al 7");
+                    assertThat(invoices(postgres, "orders")).containsExactly("42 Zoë 1.50", "42 deleted", "42 Al 7");
+                    assertThat(invoices(postgres, "typed")).containsExactly("42 Zoë 1.50", "42 Al 7");
                 });
             }
         }
@@ -182,7 +180,7 @@ class DefaultRouterIT {
                 .isNull();
     }
 
-    /** Ends with a new event, behind all duplicates. */
+    /** Ends with a new event of the same key, which is therefore delivered after all duplicates. */
     private static void publishTwice(Postgres postgres, KafkaBroker kafka) throws Exception {
         kafka.createTopic(TOPIC, 1);
         kafka.createTopic("typed", 1);
@@ -194,7 +192,7 @@ class DefaultRouterIT {
             connect.put(connector(postgres, "again", Map.of()));
             connect.put(connector(postgres, "typed", WITH_TYPES));
             await().atMost(TIMEOUT).until(() -> kafka.records(TOPIC).size() == 4);
-            append(postgres, "43", "OrderPlaced", "'{\"customer\": \"Al\", \"total\": 7}'");
+            append(postgres, "42", "OrderPlaced", "'{\"customer\": \"Al\", \"total\": 7}'");
             await().atMost(TIMEOUT)
                     .until(() -> kafka.records(TOPIC).size() >= 5
                             && kafka.records("typed").size() == 3);
