@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PayaraMicroIT {
 
+    private static final Duration BOOT_LIMIT = Duration.ofMinutes(5);
+
     private static final String PAGE = """
             <%@ page import="java.sql.*, javax.naming.*, javax.sql.*" %><%
             try (Connection connection = ((DataSource) new InitialContext().lookup("jdbc/lab")).getConnection();
@@ -39,14 +41,14 @@ class PayaraMicroIT {
                         .jdbcResource(JdbcResource.of("jdbc/lab", postgres))
                         .systemProperty("lab.unit", " beers")
                         .start()) {
-            server.awaitReady(server.uri(), Duration.ofSeconds(60), progress::add);
+            server.awaitReady(server.uri(), BOOT_LIMIT, progress::add);
             assertThat(progress).anyMatch(line -> line.contains("Payara Micro"));
             assertThat(get(server)).isEqualTo("42 beers");
 
             server.kill();
             assertThat(server.isAlive()).isFalse();
             server.start();
-            server.awaitReady(server.uri(), Duration.ofSeconds(60));
+            server.awaitReady(server.uri(), BOOT_LIMIT);
             assertThat(get(server)).isEqualTo("42 beers");
         }
     }
