@@ -6,7 +6,7 @@
       <property name="clusterEnabled">false</property>
       <property name="randomHttpPort">false</property>
       <property name="autoBindHttp">true</property>
-      <property name="startupTimeoutInSeconds">180</property>
+      <property name="startupTimeoutInSeconds">600</property>
       <property name="outputToConsole">false</property>
     </configuration>
   </container>

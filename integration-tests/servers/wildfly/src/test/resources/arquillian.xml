@@ -4,7 +4,7 @@
   <container qualifier="wildfly" default="true">
     <configuration>
       <property name="serverConfig">standalone-outbox.xml</property>
-      <property name="startupTimeoutInSeconds">180</property>
+      <property name="startupTimeoutInSeconds">600</property>
       <property name="outputToConsole">false</property>
     </configuration>
   </container>

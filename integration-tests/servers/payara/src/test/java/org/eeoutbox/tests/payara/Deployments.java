@@ -28,7 +28,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
  */
 public final class Deployments implements AutoCloseable {
 
-    private static final Duration BOOT = Duration.ofSeconds(180);
+    private static final Duration BOOT = Duration.ofMinutes(10);
 
     private final PayaraMicro server;
 
