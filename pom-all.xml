@@ -15,6 +15,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.compiler.release>${build.java.release}</maven.compiler.release>
   </properties>
 
   <modules>

@@ -95,7 +95,7 @@
     <dependency>
       <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-broker</artifactId>
-      <version>6.2.0</version>
+      <version>6.4.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,7 +13,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.examples.migrations</automatic.module.name>
-    <flyway.version>13.13.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
     <!-- The last release under the Apache licence. -->
     <liquibase.version>4.33.0</liquibase.version>
   </properties>

@@ -55,7 +55,7 @@
       <!-- Response.status needs an implementation of Jakarta REST. -->
       <groupId>org.glassfish.jersey.core</groupId>
       <artifactId>jersey-common</artifactId>
-      <version>3.1.10</version>
+      <version>3.1.12</version>
       <scope>test</scope>
     </dependency>
     <dependency>

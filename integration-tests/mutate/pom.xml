@@ -18,7 +18,7 @@
     <dependency>
       <groupId>org.pitest</groupId>
       <artifactId>pitest-entry</artifactId>
-      <version>1.20.4</version>
+      <version>1.31.0</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

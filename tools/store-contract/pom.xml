@@ -13,6 +13,7 @@
   <description>The contract tests for an OutboxStore. Part of outbox-testing.</description>
 
   <properties>
+    <junit.version>${junit.oldest.version}</junit.version>
     <automatic.module.name>org.eeoutbox.testing</automatic.module.name>
   </properties>
 

@@ -13,9 +13,10 @@
   <description>Tests an application and its outbox in JUnit 5, without a server or broker.</description>
 
   <properties>
+    <junit.version>${junit.oldest.version}</junit.version>
     <automatic.module.name>org.eeoutbox.testing.junit</automatic.module.name>
     <agroal.version>2.8</agroal.version>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <javadoc.lint>all</javadoc.lint>
   </properties>
 
@@ -135,7 +136,7 @@
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
       <artifactId>narayana-jta</artifactId>
-      <version>7.2.2.Final</version>
+      <version>7.3.4.Final</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -173,7 +174,7 @@
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
       <artifactId>org.eclipse.persistence.jpa</artifactId>
-      <version>4.0.9</version>
+      <version>4.0.10</version>
     </dependency>
     <dependency>
       <groupId>org.eclipse</groupId>
@@ -192,7 +193,7 @@
     <dependency>
       <groupId>io.github.classgraph</groupId>
       <artifactId>classgraph</artifactId>
-      <version>4.8.180</version>
+      <version>4.8.202</version>
     </dependency>
     <dependency>
       <!-- Relocated into the jar, and not passed on: the kit neither uses nor displaces an application's own ASM. -->
@@ -203,7 +204,7 @@
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.29.Final</version>
+      <version>6.6.54.Final</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -219,7 +220,7 @@
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
-      <version>13.13.0</version>
+      <version>13.15.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -86,7 +86,7 @@
       <!-- ActiveMQ Classic's broker, client and default store. -->
       <groupId>org.apache.activemq</groupId>
       <artifactId>activemq-kahadb-store</artifactId>
-      <version>6.2.0</version>
+      <version>6.4.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -101,10 +101,10 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <configuration>
           <!-- Older than the runtime, as for a user who upgrades only the outbox. -->
-          <protocVersion>4.34.1</protocVersion>
+          <protoc>4.34.1</protoc>
         </configuration>
         <executions>
           <execution>

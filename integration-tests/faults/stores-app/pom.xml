@@ -45,7 +45,7 @@
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
       <artifactId>org.eclipse.persistence.core</artifactId>
-      <version>4.0.7</version>
+      <version>4.0.10</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -27,7 +27,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>3.6.3.Final</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -61,7 +61,7 @@
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.29.Final</version>
+      <version>6.6.54.Final</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -15,8 +15,8 @@
   <properties>
     <automatic.module.name>org.eeoutbox.it.classes</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <kotlin.version>2.1.21</kotlin.version>
-    <lombok.version>1.18.42</lombok.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <lombok.version>1.18.48</lombok.version>
   </properties>
 
   <dependencyManagement>
@@ -29,7 +29,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>3.6.3.Final</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

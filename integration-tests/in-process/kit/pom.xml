@@ -15,7 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.kit</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <flyway.version>13.13.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
   </properties>
 
   <dependencyManagement>
@@ -28,7 +28,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>3.6.3.Final</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -88,7 +88,7 @@
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-junit-jupiter</artifactId>
-      <version>5.20.0</version>
+      <version>5.25.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -100,7 +100,7 @@
     <dependency>
       <groupId>org.hibernate.validator</groupId>
       <artifactId>hibernate-validator-cdi</artifactId>
-      <version>8.0.3.Final</version>
+      <version>8.0.6.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>

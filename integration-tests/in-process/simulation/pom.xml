@@ -26,7 +26,7 @@
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
-        <version>3.6.1.Final</version>
+        <version>3.6.3.Final</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -85,7 +85,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
     </dependency>
   </dependencies>
 

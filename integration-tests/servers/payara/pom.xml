@@ -18,6 +18,7 @@
     <opentelemetry.version>${opentelemetry.oldest.version}</opentelemetry.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.compiler.release>${build.java.release}</maven.compiler.release>
     <it.server>payara</it.server>
   </properties>
 
@@ -85,12 +86,12 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.4</version>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
     </dependency>
   </dependencies>
 

@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.compiler.release>${build.java.release}</maven.compiler.release>
     <nullaway.severity>OFF</nullaway.severity>
   </properties>
 
@@ -31,12 +32,12 @@
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
-        <version>3.2.1</version>
+        <version>3.3.1</version>
       </dependency>
       <dependency>
         <groupId>commons-logging</groupId>
         <artifactId>commons-logging</artifactId>
-        <version>1.3.5</version>
+        <version>1.4.0</version>
       </dependency>
       <dependency>
         <groupId>io.smallrye.reactive</groupId>

@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
       <artifactId>org.eclipse.persistence.core</artifactId>
-      <version>4.0.7</version>
+      <version>4.0.10</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -36,6 +36,7 @@ import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.gregor.GregorMutater;
 import org.pitest.mutationtest.engine.gregor.config.Mutator;
+import org.pitest.mutationtest.incremental.NullHistory;
 
 /**
  * Lists and creates mutants with PIT's default mutators and filters. The filters drop compiler-generated code, static
@@ -76,7 +77,7 @@ final class PitMutants {
                 new PathFilter(root -> false, root -> false)));
         filters = new SettingsFactory(options, PluginServices.makeForContextLoader())
                 .getInterceptor()
-                .createInterceptor(options, new NoCoverage(), classes, mutant -> List.of(), code);
+                .createInterceptor(options, new NoCoverage(), classes, mutant -> List.of(), code, new NullHistory());
         filters.initialise(code);
     }
 

@@ -42,7 +42,7 @@ public record Maven(Path repository) {
             Path empty = Files.createTempDirectory("outbox-download-");
             run(
                     empty,
-                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
                     "-Dartifact=" + coordinates,
                     "-DoutputDirectory=" + empty);
             Directories.delete(empty);

@@ -168,7 +168,7 @@ abstract class EmbeddedConsole {
         servlet.dashboards = new DashboardCache(NANOS::get);
         Context context = tomcat.addContext(path, null);
         Tomcat.addServlet(context, "console", servlet);
-        context.addServletMappingDecoded("/ops/*", "console");
+        context.addServletMapping("/ops/*", "console");
         return context;
     }
 

@@ -95,7 +95,7 @@ class PrivilegeNoticeIT {
         }
         Context context = tomcat.addContext("/shop", null);
         Tomcat.addServlet(context, "console", servlet);
-        context.addServletMappingDecoded("/ops/*", "console");
+        context.addServletMapping("/ops/*", "console");
         context.setLoginConfig(new LoginConfig("BASIC", "test", null, null));
         context.getPipeline().addValve(new BasicAuthenticator());
         tomcat.start();

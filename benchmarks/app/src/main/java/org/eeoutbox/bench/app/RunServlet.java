@@ -75,7 +75,7 @@ public class RunServlet extends HttpServlet {
                 "id", UuidCreator.getTimeOrderedEpoch().toString(),
                 "source", "/bench",
                 "aggregatetype", "order",
-                "subject", Long.toString(Thread.currentThread().getId()),
+                "subject", Long.toString(Thread.currentThread().threadId()),
                 "sequence", Long.toString(SEQUENCE.incrementAndGet()));
         return ReceivedEvent.ofCloudEvent(attributes::get).orElseThrow();
     }

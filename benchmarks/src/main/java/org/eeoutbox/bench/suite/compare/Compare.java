@@ -24,7 +24,7 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code bin/bench} without a subcommand: the comparison with other outboxes. */
 @Command(name = "bin/bench", description = """
-        Needs JDK 17, Maven 3.8 and an idle machine. Prints Markdown tables. Each command has its own --help,
+        Needs JDK 25, Maven 3.10 and an idle machine. Prints Markdown tables. Each command has its own --help,
         and benchmarks/README.md has the methods.
 
         Without a command, compares EE Outbox with other outboxes and hand-written code on PostgreSQL and

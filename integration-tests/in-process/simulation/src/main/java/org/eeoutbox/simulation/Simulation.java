@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
                     + " that a seed chooses, and checks the promises in the simulation's README.md.",
             "",
             "Prints a shortened history for each seed that breaks a promise, and then exits with 1."
-                    + " Needs JDK 17 and Maven 3.8.",
+                    + " Needs JDK 25 and Maven 3.10.",
             ""
         })
 public final class Simulation implements Callable<Integer> {

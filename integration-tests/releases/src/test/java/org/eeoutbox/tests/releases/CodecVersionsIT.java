@@ -83,7 +83,7 @@ class CodecVersionsIT {
                 </project>
                 """.formatted(module, VERSION, dependency));
 
-        maven.run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
+        maven.run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
 
         return Stream.of(project.resolve("target/dependency").toFile().list())
                 .filter(jar -> jar.startsWith("lz4") || jar.startsWith("zstd"))

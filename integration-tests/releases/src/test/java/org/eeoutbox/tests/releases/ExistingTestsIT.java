@@ -80,7 +80,7 @@ class ExistingTestsIT {
         String kit = GettingStarted.testKit();
         Path project = TutorialProject.create(
                 directory,
-                pom -> pom.replace("3.5.2", "2.22.2")
+                pom -> pom.replace("3.7.0", "2.22.2")
                         .replace(
                                 "</dependencies>",
                                 kit

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Fails the deployment if a server would check constraints that the test would silently ignore. */
 class BeanValidation implements Extension {
     static final String DEPENDENCIES =
-            "org.hibernate.validator:hibernate-validator-cdi:8.0.3.Final and org.glassfish.expressly:expressly:5.0.0";
+            "org.hibernate.validator:hibernate-validator-cdi:8.0.6.Final and org.glassfish.expressly:expressly:5.0.0";
 
     private static final ClassValue<Optional<Method>> VALIDATED_METHOD = new ClassValue<>() {
         @Override

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("smoke")
 class MissingLibrariesTest {
     private static final String VALIDATOR =
-            "hibernate-validator-cdi:8.0.3.Final and org.glassfish.expressly:expressly:5.0.0";
+            "hibernate-validator-cdi:8.0.6.Final and org.glassfish.expressly:expressly:5.0.0";
 
     @ParameterizedTest
     @ValueSource(classes = {Note.class, Notes.class})

@@ -215,7 +215,7 @@ public final class Step {
 
     /** The same for something that happens to another thread. */
     public Step begin(Thread affected) {
-        thread = affected.getId();
+        thread = affected.threadId();
         startedAt = Instant.now();
         history.add(this);
         return this;

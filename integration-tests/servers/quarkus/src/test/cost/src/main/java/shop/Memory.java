@@ -20,7 +20,7 @@ public class Memory {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().matches("(executor|vert.x)-.*"))
-                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getId()))
+                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.threadId()))
                 .sum();
     }
 }

@@ -45,7 +45,7 @@ class WithoutMicroProfileIT {
                   <dependencies>%s</dependencies>
                 </project>
                 """.formatted(dependency()));
-        Maven.ofThisBuild().run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
+        Maven.ofThisBuild().run(project, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
     }
 
     @Test

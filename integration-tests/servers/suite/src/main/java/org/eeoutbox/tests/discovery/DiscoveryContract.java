@@ -3,6 +3,7 @@ package org.eeoutbox.tests.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.util.List;
 import org.eeoutbox.tests.Page;
@@ -113,7 +114,7 @@ public abstract class DiscoveryContract {
     @Test
     void eventClassesInTheLibrariesOfAnEarAreCapturedByTheWarThatFires() throws MalformedURLException {
         for (String war : List.of("earlib", "earlib-too")) {
-            assertThat(Page.read(new URL(ear, "/" + war + "/"), "fire"))
+            assertThat(Page.read(URI.create(ear.toString()).resolve("/" + war + "/").toURL(), "fire"))
                     .as(war)
                     .isEqualTo(Discoveries.EVERYTHING_AND_LIBRARY);
         }

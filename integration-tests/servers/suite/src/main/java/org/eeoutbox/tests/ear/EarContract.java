@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -189,7 +190,7 @@ public abstract class EarContract {
     }
 
     private void call(String war, String action, String id) throws MalformedURLException {
-        assertThat(Page.read(new URL(server, "/" + war + "/"), "do/" + action + "?id=" + id))
+        assertThat(Page.read(URI.create(server.toString()).resolve("/" + war + "/").toURL(), "do/" + action + "?id=" + id))
                 .isEqualTo("done");
     }
 

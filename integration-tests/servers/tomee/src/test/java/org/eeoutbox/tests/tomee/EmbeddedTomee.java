@@ -91,7 +91,7 @@ record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoClosea
                             TARGET,
                             "--global-settings=" + POMS.resolve("settings.xml"),
                             "--file=" + file,
-                            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
+                            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
                             "-DincludeScope=runtime",
                             "-Dmdep.regenerateFile",
                             "-Dmdep.outputFile=" + result);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import org.eeoutbox.tests.Page;
 import org.eeoutbox.tests.Server;
@@ -43,6 +44,6 @@ class HealthIT {
 
     @Test
     void theChecksAreThere() throws MalformedURLException {
-        assertThat(Page.read(new URL(application, "/"), "health")).contains("outbox-relay", "outbox-tables");
+        assertThat(Page.read(URI.create(application.toString()).resolve("/").toURL(), "health")).contains("outbox-relay", "outbox-tables");
     }
 }
