@@ -22,7 +22,7 @@ body:
     id: server
     attributes:
       label: Server and JDK
-      placeholder: WildFly 39 on JDK 21, with a WAR
+      placeholder: WildFly 39 on JDK 25, with a WAR
     validations:
       required: true
   - type: input

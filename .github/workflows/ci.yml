@@ -32,10 +32,7 @@ jobs:
           persist-credentials: false
           # The upgrade tests build the last release from its commit.
           fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/toolchain
       # Each stage downloads other tools and servers, so each has its own cache.
       - uses: actions/cache@v4
         with:
@@ -77,6 +74,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v2
       - run: chown -R root . && HOME=/root .ci/run full ${{ matrix.slice }}
       - uses: actions/upload-artifact@v4

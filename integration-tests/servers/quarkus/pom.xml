@@ -15,8 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.quarkus</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <!-- The oldest that Quarkus's plugin accepts. -->
-    <quarkus.maven.version>3.9.12</quarkus.maven.version>
   </properties>
 
   <dependencies>
@@ -127,25 +125,6 @@
         </configuration>
         <executions>
           <execution>
-            <id>maven</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.maven</groupId>
-                  <artifactId>apache-maven</artifactId>
-                  <version>${quarkus.maven.version}</version>
-                  <classifier>bin</classifier>
-                  <type>zip</type>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
             <!-- The applications take this build's modules from here, and not those that are installed. -->
             <id>repository</id>
             <phase>pre-integration-test</phase>
@@ -169,7 +148,6 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <outbox.tests.maven>${project.build.directory}/apache-maven-${quarkus.maven.version}/bin/mvn</outbox.tests.maven>
             <outbox.tests.repository>${settings.localRepository}</outbox.tests.repository>
           </systemPropertyVariables>
         </configuration>

@@ -9,10 +9,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds a JDK for a server that needs a newer one than the build. */
+/** Finds the build's JDK, and the oldest one on which the published jars run. */
 @NullMarked
 public final class Jdks {
     private static final String PROPERTY = "outbox.tests.jdk";
+    private static final int OLDEST = 17;
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
     private Jdks() {}
@@ -21,21 +22,21 @@ public final class Jdks {
         return Path.of(System.getProperty("java.home"));
     }
 
-    /** The home of the JDK that the system property names, or else of the first installed one that is new enough. */
-    public static Path atLeast(int release) throws IOException {
+    /** The home of the JDK that the system property names, or else of an installed JDK 17. */
+    public static Path oldest() throws IOException {
         String configured = System.getProperty(PROPERTY);
         List<Path> candidates = configured == null ? installed() : List.of(Path.of(configured));
         for (Path home : candidates) {
-            if (releaseOf(home) >= release) {
+            if (releaseOf(home) == OLDEST) {
                 return home;
             }
         }
-        throw new IOException("No JDK " + release + " or later among " + candidates + ". Name one with -D" + PROPERTY
-                + "=/path/to/jdk.");
+        throw new IOException(
+                "No JDK " + OLDEST + " among " + candidates + ". Name one with -D" + PROPERTY + "=/path/to/jdk.");
     }
 
     private static List<Path> installed() throws IOException {
-        List<Path> homes = new ArrayList<>(List.of(current()));
+        List<Path> homes = new ArrayList<>();
         for (Path parent : List.of(current().resolve("..").normalize(), Path.of("/usr/lib/jvm"))) {
             if (Files.isDirectory(parent)) {
                 try (Stream<Path> children = Files.list(parent)) {

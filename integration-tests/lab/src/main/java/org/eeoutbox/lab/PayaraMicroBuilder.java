@@ -20,23 +20,22 @@ public final class PayaraMicroBuilder {
     private Path directory;
     private int port;
     private Path jar = PayaraMicroJar.path();
-    private Path jdk = PayaraMicroJar.jdk();
+    private Path jdk = Jdks.current();
 
     PayaraMicroBuilder() {}
 
     /**
-     * Runs Payara Micro 7 on a JDK 21 or later: the one in {@code outbox.tests.jdk}, or else an installed one.
+     * Runs Payara Micro 7.
      *
      * @return this
-     * @throws IOException if there is no such JDK, or the server cannot be downloaded
+     * @throws IOException if the server cannot be downloaded
      */
     public PayaraMicroBuilder version7() throws IOException {
-        jdk = Jdks.atLeast(21);
         jar = Distribution.PAYARA_MICRO_7.file();
         return this;
     }
 
-    /** Runs the server on the JDK with this home. Call it after {@link #version7}. */
+    /** Runs the server on the JDK with this home. */
     public PayaraMicroBuilder jdk(Path home) {
         jdk = home;
         return this;

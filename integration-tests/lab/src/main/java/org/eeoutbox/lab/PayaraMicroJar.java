@@ -33,15 +33,6 @@ public final class PayaraMicroJar {
         }
     }
 
-    /** The home of a JDK that can run the jar. */
-    public static Path jdk() {
-        try {
-            return VERSION_7 ? Jdks.atLeast(21) : Jdks.current();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     static String mainClass() {
         return MAIN_CLASS;
     }

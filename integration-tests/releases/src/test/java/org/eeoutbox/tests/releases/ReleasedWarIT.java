@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.JdbcResource;
+import org.eeoutbox.lab.Jdks;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
@@ -18,11 +19,15 @@ import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
 import org.eeoutbox.tests.quickstart.Server;
 import org.eeoutbox.tests.quickstart.ShopClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples as the last release compiled and configured them, with today's jars. They log no warning, as on that release. */
+/**
+ * The examples as the last release compiled and configured them, with today's jars. They log no warning, as on that release.
+ * Payara Micro runs on Java 17, as that release's manual has it.
+ */
 class ReleasedWarIT {
     private static final Path APPS = GettingStarted.CHECKOUT.resolve("compatibility/apps/release-13");
 
@@ -54,9 +59,11 @@ class ReleasedWarIT {
     }
 
     @Test
+    @Tag("smoke")
     void theQuickstartDeliversToItsTypedConsumer() throws Exception {
         War war = recorded("shop").withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
+                .jdk(Jdks.oldest())
                 .quickStart()
                 .directory(directory.resolve("shop"))
                 .deploy(war.path(), "/shop")
@@ -114,6 +121,7 @@ class ReleasedWarIT {
                         jar -> jar.matches(
                                 "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
         return PayaraMicro.builder()
+                .jdk(Jdks.oldest())
                 .quickStart()
                 .directory(directory.resolve(name))
                 .library(postgres.product().driverJar())

@@ -60,8 +60,6 @@ public final class PayaraServer implements Server {
     /** Options are separated by blanks. */
     @Override
     public Map<String, String> adapterProperties(Lab lab) {
-        // The adapter has no setting for the JDK: it starts the one that this property names.
-        System.setProperty("java.home", PayaraMicroJar.jdk().toString());
         return Map.of(
                 "microJar",
                 PayaraMicroJar.path().toString(),

@@ -41,7 +41,7 @@ class TurkishLocaleTest {
     void theOutboxsVariablesApplyAndTheApplicationsKeepTheirValues(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output.txt");
         ProcessBuilder java = new ProcessBuilder(
-                        PayaraMicroJar.jdk().resolve("bin/java").toString(),
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         classPath(directory),

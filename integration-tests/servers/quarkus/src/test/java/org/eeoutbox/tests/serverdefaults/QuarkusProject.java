@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.Command;
 
-/** A copy of a Maven project, which the Maven that Quarkus needs builds against this build's modules. */
+/** A copy of a Maven project, which is built against this build's modules. */
 record QuarkusProject(Path directory) {
 
     enum Lts {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.eeoutbox.lab.AppServer;
-import org.eeoutbox.lab.Jdks;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.War;
@@ -39,12 +38,10 @@ class ZstdIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    private Path jdk;
     private KafkaBroker broker;
 
     @BeforeEach
     void start() throws IOException {
-        jdk = Jdks.atLeast(25);
         broker = KafkaBroker.builder().fast().start();
     }
 
@@ -59,7 +56,6 @@ class ZstdIT {
     void onPayaraMicro() throws Exception {
         try (PayaraMicro server = PayaraMicro.builder()
                 .version7()
-                .jdk(jdk)
                 .quickStart()
                 .jvmArgument(logLoadedClasses())
                 .directory(directory.resolve("server"))
@@ -74,7 +70,7 @@ class ZstdIT {
     @Test
     void onWildFly() throws Exception {
         War war = war(KAFKA_CONNECTOR).withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true);
-        String settings = "JAVA_HOME=" + jdk + "\\nJAVA_OPTS=\"$JAVA_OPTS " + logLoadedClasses() + "\"\\n";
+        String settings = "JAVA_OPTS=\"$JAVA_OPTS " + logLoadedClasses() + "\"\\n";
         try (AppServer server = WildFly.in(directory)
                 .runShell("printf '" + settings + "' >> bin/standalone.conf")
                 .deploy(war.path())
@@ -85,7 +81,7 @@ class ZstdIT {
 
     @Test
     void onOpenLiberty() throws Exception {
-        String settings = "JAVA_HOME=" + jdk + "\nJDK_JAVA_OPTIONS=" + logLoadedClasses() + "\n";
+        String settings = "JDK_JAVA_OPTIONS=" + logLoadedClasses() + "\n";
         try (AppServer server = Server.liberty(directory, xml -> xml)
                 .file("server.env", Files.writeString(directory.resolve("server.env"), settings))
                 .deploy(war(WITHOUT_SMALLRYE).path())

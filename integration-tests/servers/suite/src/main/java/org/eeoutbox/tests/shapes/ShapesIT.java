@@ -87,12 +87,11 @@ class ShapesIT {
         return war;
     }
 
-    /** Forks the compiler: for Payara 7, {@code java.home} names a newer JDK, which this JVM's compiler cannot read. */
     private static Path compile(List<Shape> shapes) throws IOException {
         Path folder = Files.createTempDirectory(Lab.temporaryFiles(), "shapes");
         String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
         List<String> command = new ArrayList<>(
-                List.of(javac, "--release", "17", "-proc:none", "-cp", System.getProperty("java.class.path")));
+                List.of(javac, "-proc:none", "-cp", System.getProperty("java.class.path")));
         for (Shape shape : shapes) {
             for (Map.Entry<String, String> source : shape.sources().entrySet()) {
                 command.add(Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue())
