@@ -170,6 +170,7 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
             return messages;
         }
 
+        @SuppressWarnings("ReferenceEquality") // A consumer belongs to one session object.
         private void subscribe(Session active) throws JMSException {
             if (consumer == null || active != session) {
                 Destination destination = client.destination(settings.destination);

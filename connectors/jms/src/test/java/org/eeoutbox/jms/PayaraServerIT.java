@@ -34,6 +34,7 @@ class PayaraServerIT extends ServerContract {
     /** OpenMQ's sessions do not report whether they are enlisted. */
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked") // It extends the inherited test.
     void aTypedConsumerGetsANackedMessageAgain() throws Exception {
         super.aTypedConsumerGetsANackedMessageAgain();
         assertThat(log()).anyMatch(line -> line.contains("'jms/plain', with no transactions"));

@@ -1,6 +1,7 @@
 package org.eeoutbox.kafka;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ final class HugeRecordSearch {
         }
         Set<TopicPartition> others = new HashSet<>(owned);
         others.remove(fetched);
-        return others;
+        return Collections.unmodifiableSet(others);
     }
 
     boolean isSuspect(TopicPartition id) {

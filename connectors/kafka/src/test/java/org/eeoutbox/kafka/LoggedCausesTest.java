@@ -62,7 +62,7 @@ class LoggedCausesTest {
     @Test
     void aCauseThatQuotesTheLoginIsNotLogged() {
         var malformed = new IllegalArgumentException("Value not specified for key 'hunter2' in JAAS config");
-        var unused = member.state.failed(new KafkaException("Failed to construct kafka consumer", malformed));
+        var _ = member.state.failed(new KafkaException("Failed to construct kafka consumer", malformed));
 
         assertThat(lines).singleElement().asString().contains("OUTBOX-521").doesNotContain("hunter2");
     }

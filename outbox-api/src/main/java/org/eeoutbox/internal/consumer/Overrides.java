@@ -28,7 +28,7 @@ public record Overrides(Class<?> beanClass) {
      */
     private static final Comparator<Method> NEAREST_FIRST = Comparator.comparing(Method::isBridge)
             .thenComparing(each -> each.getDeclaringClass().isInterface())
-            .thenComparing(
+            .thenComparingInt(
                     each -> -EventClasses.hierarchy(each.getDeclaringClass()).size());
 
     /**

@@ -36,6 +36,7 @@ final class IncomingSwitch implements InvocationHandler {
      * between methods.
      */
     @Override
+    @SuppressWarnings("ReferenceEquality") // The proxy's own equals.
     public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
         return switch (method.getName()) {
             case "annotationType" -> dispatched ? Dispatched.class : incoming.annotationType();

@@ -99,6 +99,7 @@ final class PayloadDecoder {
 
     /** Converts an event's payload to a consumer's type, or to null for a tombstone. */
     @Nullable
+    @SuppressWarnings("ReferenceEquality") // An upcaster that changes nothing returns its input.
     Object decode(Envelope event, Choice choice) {
         Type type = choice.javaType();
         int version = choice.versionFor(event.metadata());
@@ -142,6 +143,7 @@ final class PayloadDecoder {
         return parse(type, jsonAdvice(bytes), () -> deserializer.deserialize(checked(bytes, type, origin), type));
     }
 
+    @SuppressWarnings("ReferenceEquality") // UNCHECKED is a sentinel.
     private byte[] checked(byte[] payload, Type type, PayloadOrigin origin) {
         if (shapes == UNCHECKED) {
             return payload;

@@ -33,9 +33,6 @@ public final class UndiscoveredConsumers {
 
     private static final String INCOMING = "Lorg/eclipse/microprofile/reactive/messaging/Incoming;";
 
-    private static final String NO_BEAN =
-            "The class %s has an @Incoming method but would receive nothing, since %s. If it is meant to be unused, mark it @Vetoed.";
-
     private final Set<Class<?>> consumers = new HashSet<>();
     private final Set<Class<?>> beans = new HashSet<>();
 
@@ -58,7 +55,11 @@ public final class UndiscoveredConsumers {
                 .flatMap(archive -> candidates(archive).stream())
                 .filter(type -> beans.stream().noneMatch(type::isAssignableFrom))
                 .sorted(Comparator.comparing(Class::getName))
-                .flatMap(type -> mistake(type).map(text -> NO_BEAN.formatted(type.getName(), text)).stream())
+                .flatMap(type -> mistake(type)
+                        .map(text ->
+                                "The class %s has an @Incoming method but would receive nothing, since %s. If it is meant to be unused, mark it @Vetoed."
+                                        .formatted(type.getName(), text))
+                        .stream())
                 .toList();
     }
 

@@ -38,6 +38,7 @@ final class SmallRyeRebalances implements Rebalances {
     private final Map<Key, Owner> owners = new ConcurrentHashMap<>();
 
     /** Implements SmallRye's interface, and passes each call on to the application's listener for the group. */
+    @SuppressWarnings("ReferenceEquality") // The proxy's own equals.
     Object listener(Class<?> type, Function<String, Optional<Object>> ofApplication) {
         Map<String, Optional<Object>> delegates = new ConcurrentHashMap<>();
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {

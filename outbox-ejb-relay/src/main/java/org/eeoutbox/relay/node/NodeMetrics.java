@@ -203,6 +203,7 @@ final class NodeMetrics {
         return events;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Class loaders have only identity.
     void captured(CapturedEvents captured) {
         // In an EAR those of another outbox come here too.
         if (captured.getClass().getClassLoader() == NodeMetrics.class.getClassLoader()) {

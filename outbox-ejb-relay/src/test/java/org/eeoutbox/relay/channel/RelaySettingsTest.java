@@ -181,7 +181,7 @@ class RelaySettingsTest {
         "outbox.attempts.max, 0, from 1 to 1000",
         "outbox.attempts.min-delay, soon, such as PT5S",
         "outbox.attempts.max-delay, PT0.5S, from PT1S",
-        "outbox.channel.orders.on-quarantine, drop, 'skip' (they are published)",
+        "outbox.channel.orders.on-quarantine, drop, '''skip'' (they are published)'",
         "outbox.channel.orders.max-rate, 0, from 1 to 1000000",
         "outbox.channel.orders.rollout, 101, from 0 to 100",
         "outbox.source, not a uri, a URI reference",

@@ -31,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public class EarExtension implements Extension {
 
+    @SuppressWarnings("ReferenceEquality") // Class loaders have only identity.
     private static final boolean API_IS_SHARED =
             Idempotent.class.getClassLoader() != EarExtension.class.getClassLoader();
 

@@ -4,6 +4,7 @@ import static org.eeoutbox.internal.reflect.Reflection.is;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ record EventIdCheck(String name, Config config) {
                     "On channel '" + name + "' the dead letter of a structured-mode CloudEvent loses its body. Set "
                             + key("cloud-events") + "=false.");
         }
-        return warnings;
+        return Collections.unmodifiableList(warnings);
     }
 
     /**

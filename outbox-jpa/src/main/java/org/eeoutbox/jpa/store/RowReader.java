@@ -40,6 +40,7 @@ public final class RowReader implements Sql.Mapper<Row> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // The columns are cached for one result set.
     public Row map(ResultSet row) throws SQLException {
         Columns at = known != null && known.result == row ? known : new Columns(row);
         known = at;

@@ -99,7 +99,7 @@ class MappedEventTypeTest {
         "aggregate-id,weight,is a double",
         "version,0,whole number",
         "version,new,whole number",
-        "ordered,maybe,'true' or 'false'",
+        "ordered,maybe,'''true'' or ''false'''",
     })
     void aWrongValueIsRefusedByKeyAndValue(String attribute, String value, String says) {
         Map<String, String> attributes = new HashMap<>(Map.of("aggregate-id", "number"));

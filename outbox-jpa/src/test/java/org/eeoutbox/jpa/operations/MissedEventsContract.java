@@ -39,6 +39,7 @@ abstract class MissedEventsContract extends StackTraceContract {
     private static final Limits TEN_ROWS = new Limits(10, 1_000_000, Duration.ofMinutes(1));
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // Each call delivers further events.
     void missedEventsWaitForAQuarantinedOne() throws SQLException {
         OutboxStore store = missThreeEvents();
         catchUp(WHY);

@@ -2,6 +2,7 @@ package org.eeoutbox.cli;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.jpa.dialect.Diagnostics;
@@ -58,7 +59,7 @@ record PrivilegeCheck(Sql sql, Scripts scripts, Diagnostics diagnostics) {
         if (roles.contains(Role.RELAY) && !roles.contains(Role.OPERATOR)) {
             console(audit).ifPresent(findings::add);
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     /** The owner who has just migrated lacks nothing, but the roles may. */

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import java.sql.SQLException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ record RetentionCheck(Sql sql, Diagnostics diagnostics, TableNames names) {
                 .values()
                 .forEach(ofOne -> findings.add(finding(ofOne)));
         growingCounters(rules.keepingCounters()).ifPresent(findings::add);
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private Optional<Finding> growingCounters(List<RetentionRule> keeping) throws SQLException {

@@ -186,6 +186,7 @@ class DatabaseMoveIT {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // Each call starts a node.
     void nodesThatStartBesideAWriterNeverMoveItBack() throws SQLException {
         sql.execute("UPDATE outbox_event SET position = position + 1000000000");
         Runnable node = () -> startRelay(OWNER, database);

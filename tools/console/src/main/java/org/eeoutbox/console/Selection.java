@@ -1,6 +1,6 @@
 package org.eeoutbox.console;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingLong;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -36,7 +36,8 @@ record Selection(int size, List<EventInfo> events) {
                         .map(EventDetails::event)
                         .filter(event -> event.state() == EventState.QUARANTINED
                                 && event.since().isBefore(until))
-                        .sorted(comparing((EventInfo event) -> event.sequence().orElse(0))
+                        .sorted(comparingLong(
+                                        (EventInfo event) -> event.sequence().orElse(0))
                                 .thenComparing(EventInfo::occurredAt))
                         .toList());
     }

@@ -77,17 +77,16 @@ abstract class EmbeddedConsole {
 
     /** Gives an action something to do with its valid parameters. */
     static void makePossible(OperatorAction action) {
-        if (action == OperatorAction.RESUME) {
-            TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
-        } else if (action == OperatorAction.RETRY_ALL) {
-            TABLES.postpone("retry", "ConnectException");
-        } else if (action == OperatorAction.REPROCESS) {
-            TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
-        } else if (action == OperatorAction.PAUSE_CONSUMER) {
-            TABLES.subscribe(Tables.MARKUP, Tables.MARKUP, true);
-        } else if (action == OperatorAction.RESUME_CONSUMER) {
-            makePossible(OperatorAction.PAUSE_CONSUMER);
-            TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW()");
+        switch (action) {
+            case RESUME -> TABLES.sql("UPDATE outbox_channel SET paused_since = NOW()");
+            case RETRY_ALL -> TABLES.postpone("retry", "ConnectException");
+            case REPROCESS -> TABLES.processed(Tables.MARKUP, Tables.MARKUP, Tables.PUBLISHED);
+            case PAUSE_CONSUMER -> TABLES.subscribe(Tables.MARKUP, Tables.MARKUP, true);
+            case RESUME_CONSUMER -> {
+                makePossible(OperatorAction.PAUSE_CONSUMER);
+                TABLES.sql("UPDATE outbox_subscription SET paused_since = NOW()");
+            }
+            default -> {}
         }
     }
 

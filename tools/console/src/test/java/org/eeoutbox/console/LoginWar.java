@@ -24,6 +24,7 @@ enum LoginWar {
     SERVLET_FORM,
     WILDFLY_OIDC;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String LOGIN_PAGE = """
             <main><h1>Login</h1><form method="post" action="/%s/j_security_check">
               <input type="hidden" name="j_username" value="admin">
@@ -31,6 +32,8 @@ enum LoginWar {
               <button>Log in</button>
             </form></main>
             """;
+
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String CONSTRAINED = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
               <security-constraint>
@@ -43,6 +46,7 @@ enum LoginWar {
               %s
             </web-app>
             """;
+
     private static final String FORM_CONFIG = """
             <login-config>
               <auth-method>FORM</auth-method>
@@ -53,6 +57,8 @@ enum LoginWar {
             </login-config>
             """;
     private static final String OIDC_CONFIG = "<login-config><auth-method>OIDC</auth-method></login-config>";
+
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String OIDC_JSON = """
             {"client-id":"shop","provider-url":"%s","ssl-required":"none","credentials":{"secret":"secret"}}
             """;

@@ -56,7 +56,7 @@ class ConfigurationPageTest {
             "outbox.inbox.<consumer>.order",
             "outbox.external.publication");
 
-    private record Row(String documented, String fallback, String meaning) {
+    record Row(String documented, String fallback, String meaning) {
         String key() {
             return documented.replaceAll("<\\w+>", "orders");
         }

@@ -1,6 +1,7 @@
 package org.eeoutbox.relay.delivery.route;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.Envelope;
@@ -79,6 +80,6 @@ public record Route(
             queues.add(new Queue(fallback, aggregate));
         }
         queues.add(new Queue(parksIn, aggregate));
-        return queues;
+        return Collections.unmodifiableList(queues);
     }
 }

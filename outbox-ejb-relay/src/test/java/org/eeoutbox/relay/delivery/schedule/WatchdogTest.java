@@ -59,18 +59,21 @@ class WatchdogTest {
         @Override
         public DeliveryJob.Next run(CallSupervision supervision) {
             CallSupervision.Admission admission = timedOut ? null : supervision.begin(call, CallTerms.ORDINARY);
-            if (admission == CallSupervision.Admission.CANCELLED) {
-                return DeliveryJob.Next.finish(() -> {});
-            } else if (admission == CallSupervision.Admission.STILL_RUNNING) {
-                steps.add(name + " refused");
-            } else if (admission == CallSupervision.Admission.GRANTED) {
-                steps.add(name + " called");
-                gate.acquireUninterruptibly(hangs ? 1 : 0);
-                steps.add(name + " returned");
-                if (!supervision.end()) {
+            switch (admission) {
+                case CANCELLED -> {
                     return DeliveryJob.Next.finish(() -> {});
                 }
-                steps.add(name + " went on");
+                case STILL_RUNNING -> steps.add(name + " refused");
+                case GRANTED -> {
+                    steps.add(name + " called");
+                    gate.acquireUninterruptibly(hangs ? 1 : 0);
+                    steps.add(name + " returned");
+                    if (!supervision.end()) {
+                        return DeliveryJob.Next.finish(() -> {});
+                    }
+                    steps.add(name + " went on");
+                }
+                default -> {}
             }
             return DeliveryJob.Next.finish(() -> steps.add(name + " finished"));
         }

@@ -103,6 +103,7 @@ final class LowerBounds {
     }
 
     /** The answer: the server, and after it the transactions that write, apart from each other by blanks. */
+    @SuppressWarnings("ReferenceEquality") // An equal value may belong to a later look.
     synchronized void looked(Look look, String serverAndWriters) {
         if (look.before() != awaited) {
             return;

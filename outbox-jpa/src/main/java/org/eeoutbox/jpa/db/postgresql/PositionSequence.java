@@ -27,6 +27,7 @@ final class PositionSequence {
     /** No index leads with the position. So each table's first rows are sampled, and the last pages of its newest partitions. */
     private static final int SAMPLE_ROWS = 10_000;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String LAST_PAGES = """
             (SELECT (SELECT max(position) FROM %1$s WHERE ctid >= CAST('(' || greatest(pages - 100, 0) || ',0)' AS tid)
                 AND ctid < CAST('(' || pages || ',0)' AS tid)) AS position

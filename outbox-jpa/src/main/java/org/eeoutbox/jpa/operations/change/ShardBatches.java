@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.operations.change;
 
 import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingLong;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class ShardBatches {
 
     private final Consumer<List<LocatedEvent>> action;
     private final Map<ShardId, List<LocatedEvent>> held =
-            new TreeMap<>(comparing(ShardId::channel).thenComparing(ShardId::shard));
+            new TreeMap<>(comparing(ShardId::channel).thenComparingInt(ShardId::shard));
 
     private ShardBatches(Consumer<List<LocatedEvent>> action) {
         this.action = action;
@@ -50,7 +51,7 @@ final class ShardBatches {
 
     private void passOn(int smallestBatch) {
         for (List<LocatedEvent> rows : held.values()) {
-            rows.sort(comparing(LocatedEvent::position));
+            rows.sort(comparingLong(LocatedEvent::position));
             List<List<LocatedEvent>> batches = Chunks.of(rows, BATCH);
             rows.clear();
             for (List<LocatedEvent> batch : batches) {

@@ -111,7 +111,7 @@ record ChannelWaits(
     Events commonestFailure() {
         return byKind.values().stream()
                 .filter(events -> isException(events.failure().kind()))
-                .max(Comparator.comparing(Events::count))
+                .max(Comparator.comparingLong(Events::count))
                 .orElse(byKind.get(ChannelFacts.FIRST_CALL_FAILED));
     }
 

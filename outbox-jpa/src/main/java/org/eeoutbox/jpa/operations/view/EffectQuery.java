@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.view;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public record EffectQuery(Operator operator) {
                 .map(event -> event.stored().aggregate().channel())
                 .distinct()
                 .toList()));
-        return notes;
+        return Collections.unmodifiableList(notes);
     }
 
     public List<String> ofCatchUp(EventCriteria criteria, Set<String> types, String consumer, long missed) {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class EventSearch {
                     .orElse(aggregate);
             views.addAll(new AggregateQuery(lookup, owned).views(id));
         }
-        return views;
+        return Collections.unmodifiableList(views);
     }
 
     /** An event without a tenant is found for all: it may have been parked before its tenant was known. */

@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.operations.view;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,6 @@ public final class IdSearch {
                         .and(Fragment.in("e.aggregatetype", types)));
             }
         }
-        return each;
+        return Collections.unmodifiableList(each);
     }
 }

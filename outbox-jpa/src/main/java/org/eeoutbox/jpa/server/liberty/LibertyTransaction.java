@@ -1,6 +1,7 @@
 package org.eeoutbox.jpa.server.liberty;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.eeoutbox.internal.reflect.Reflection;
 
@@ -23,6 +24,6 @@ public final class LibertyTransaction {
                         Reflection.get(resource, "getMcWrapper"), "getManagedConnectionWithoutStateCheck"));
             }
         }
-        return managed;
+        return Collections.unmodifiableList(managed);
     }
 }

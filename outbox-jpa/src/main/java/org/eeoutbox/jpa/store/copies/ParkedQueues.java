@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -103,7 +104,7 @@ public record ParkedQueues(Sql sql, String channel, String type, ToIntFunction<S
                 found.addAll(mayHaveRequests ? ids : counted);
             }
         }
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     /** Reads the cheap signs of a queue, as aggregate ids by label. "catch-up", "floor" and "stored" may concern any aggregate. */

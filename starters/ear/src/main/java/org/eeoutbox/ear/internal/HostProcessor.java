@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.Writer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import javax.annotation.processing.AbstractProcessor;
@@ -49,6 +50,7 @@ public final class HostProcessor extends AbstractProcessor {
             }
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String RESOURCES = """
             /** Passes this module's persistence unit to the outbox. */
             @jakarta.enterprise.context.Dependent
@@ -135,7 +137,7 @@ public final class HostProcessor extends AbstractProcessor {
                 units.add(((Element) files.item(i).getParentNode()).getAttribute("name"));
             }
         }
-        return units;
+        return Collections.unmodifiableList(units);
     }
 
     private void write(String name, String body) throws IOException {

@@ -17,6 +17,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -181,7 +182,7 @@ public final class InjectedComponents {
                 members.addAll(List.of(each.getDeclaredFields()));
                 members.addAll(List.of(each.getDeclaredMethods()));
             }
-            return members;
+            return Collections.unmodifiableList(members);
         } catch (LinkageError optionalDependencyIsAbsent) {
             // Weld skips such a class too.
             return List.of();

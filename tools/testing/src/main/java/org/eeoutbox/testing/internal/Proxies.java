@@ -14,6 +14,7 @@ final class Proxies {
 
     private Proxies() {}
 
+    @SuppressWarnings("ReferenceEquality") // The proxy's own equals.
     static <T> T of(Class<T> type, Calls calls) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "equals" -> proxy == arguments[0];

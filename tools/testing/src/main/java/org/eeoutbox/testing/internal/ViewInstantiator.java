@@ -55,7 +55,8 @@ final class ViewInstantiator<T> extends ForwardingInstantiator<T> {
                         type.getJavaClass(),
                         type.getTypeClosure(),
                         target.getBean()) {
-                    /** No caller reaches a private method through the view, which may have no access to its parameters' classes. */
+                    // No caller reaches a private method through the view, which may have no access to
+                    // its parameters' classes.
                     @Override
                     protected boolean isMethodAccepted(Method method, Class<?> superclass) {
                         return !Modifier.isPrivate(method.getModifiers()) && super.isMethodAccepted(method, superclass);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.net.URL;
 import junit.framework.TestCase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 
-/** This module has JUnit 4 and no vintage engine, like a project that has just added the kit. */
+/** The tests see JUnit 4 and no vintage engine, like a project that has just added the kit. */
 class MissingEnginesTest {
 
     public abstract static class Base {
@@ -24,6 +25,7 @@ class MissingEnginesTest {
 
     public static class Annotated extends Base {}
 
+    @SuppressWarnings("JdkObsolete") // The kit must recognise JUnit 3 too.
     public static class Extending extends TestCase {
         public void testNothing() {}
     }
@@ -37,10 +39,29 @@ class MissingEnginesTest {
     /** As Surefire does, with a request for each class. */
     private static void discover(Class<?>... tests) {
         Launcher launcher = LauncherFactory.create();
-        for (Class<?> test : tests) {
-            launcher.discover(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(selectClass(test.getName()))
-                    .build());
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        thread.setContextClassLoader(new WithoutVintageEngine(original));
+        try {
+            for (Class<?> test : tests) {
+                launcher.discover(LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectClass(test.getName()))
+                        .build());
+            }
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+    }
+
+    /** Surefire adds that engine beside JUnit 4 since version 3.6. Gradle and older versions do not. */
+    private static final class WithoutVintageEngine extends ClassLoader {
+        WithoutVintageEngine(ClassLoader parent) {
+            super(parent);
+        }
+
+        @Override
+        public URL getResource(String name) {
+            return name.startsWith("org/junit/vintage/") ? null : super.getResource(name);
         }
     }
 

@@ -114,7 +114,8 @@ public abstract class DiscoveryContract {
     @Test
     void eventClassesInTheLibrariesOfAnEarAreCapturedByTheWarThatFires() throws MalformedURLException {
         for (String war : List.of("earlib", "earlib-too")) {
-            assertThat(Page.read(URI.create(ear.toString()).resolve("/" + war + "/").toURL(), "fire"))
+            assertThat(Page.read(
+                            URI.create(ear.toString()).resolve("/" + war + "/").toURL(), "fire"))
                     .as(war)
                     .isEqualTo(Discoveries.EVERYTHING_AND_LIBRARY);
         }

@@ -190,7 +190,8 @@ public abstract class EarContract {
     }
 
     private void call(String war, String action, String id) throws MalformedURLException {
-        assertThat(Page.read(URI.create(server.toString()).resolve("/" + war + "/").toURL(), "do/" + action + "?id=" + id))
+        assertThat(Page.read(
+                        URI.create(server.toString()).resolve("/" + war + "/").toURL(), "do/" + action + "?id=" + id))
                 .isEqualTo("done");
     }
 

@@ -90,8 +90,8 @@ class ShapesIT {
     private static Path compile(List<Shape> shapes) throws IOException {
         Path folder = Files.createTempDirectory(Lab.temporaryFiles(), "shapes");
         String javac = Path.of(System.getProperty("java.home"), "bin", "javac").toString();
-        List<String> command = new ArrayList<>(
-                List.of(javac, "-proc:none", "-cp", System.getProperty("java.class.path")));
+        List<String> command =
+                new ArrayList<>(List.of(javac, "-proc:none", "-cp", System.getProperty("java.class.path")));
         for (Shape shape : shapes) {
             for (Map.Entry<String, String> source : shape.sources().entrySet()) {
                 command.add(Files.writeString(folder.resolve(source.getKey() + ".java"), source.getValue())

@@ -130,7 +130,7 @@ class DeploymentErrorsIT {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             classes    | Faults$WithoutId has no @AggregateId
             classes    | Faults$WithTwoIds has several @AggregateId: one, two
             classes    | Faults$WithDouble is a double. Use a String

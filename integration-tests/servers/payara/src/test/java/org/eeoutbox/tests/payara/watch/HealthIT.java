@@ -44,6 +44,7 @@ class HealthIT {
 
     @Test
     void theChecksAreThere() throws MalformedURLException {
-        assertThat(Page.read(URI.create(application.toString()).resolve("/").toURL(), "health")).contains("outbox-relay", "outbox-tables");
+        assertThat(Page.read(URI.create(application.toString()).resolve("/").toURL(), "health"))
+                .contains("outbox-relay", "outbox-tables");
     }
 }
