@@ -136,7 +136,8 @@
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
       <artifactId>narayana-jta</artifactId>
-      <version>7.3.4.Final</version>
+      <!-- Version 7.3 needs jboss-logging 3.6 too; see smallrye-config. -->
+      <version>7.2.2.Final</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
