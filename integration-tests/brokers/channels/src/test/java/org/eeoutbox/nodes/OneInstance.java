@@ -12,4 +12,5 @@ import java.lang.annotation.Target;
 @Singleton
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
+@SuppressWarnings("InjectScopeAnnotationOnInterfaceOrAbstractClass") // A stereotype passes its scope on.
 public @interface OneInstance {}

@@ -131,7 +131,7 @@ class OutboxKafkaClusterIT {
         kafka.useProtocol(protocol);
         try (var producer = kafka.producer(Map.of())) {
             for (int number = 1; number <= 20_000; number++) {
-                var unused = producer.send(kafka.record(0, new Step("a", number), 0));
+                var _ = producer.send(kafka.record(0, new Step("a", number), 0));
                 unused = producer.send(kafka.record(1, new Step("b", number), 0));
             }
         }

@@ -376,7 +376,7 @@ class OutboxKafkaConsumerIT {
             for (int partition = 0; partition < 4; partition++) {
                 int blocked = partition;
                 for (int number = 1; number <= 7_000; number++) {
-                    var unused = producer.send(kafka.record(blocked, new Step("slow" + blocked, number), 0));
+                    var _ = producer.send(kafka.record(blocked, new Step("slow" + blocked, number), 0));
                 }
                 producer.flush();
                 eventually().until(() -> begun.size() == blocked + 1);

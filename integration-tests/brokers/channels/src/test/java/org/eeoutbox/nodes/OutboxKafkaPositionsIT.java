@@ -299,7 +299,7 @@ class OutboxKafkaPositionsIT {
         BROKER.createTopic(kafka.topic, 2);
         try (var producer = kafka.producer(Map.of())) {
             for (Step step : steps("new", 1, 35)) {
-                var unused = producer.send(kafka.record(0, step, 0));
+                var _ = producer.send(kafka.record(0, step, 0));
             }
         }
 
@@ -428,7 +428,7 @@ class OutboxKafkaPositionsIT {
         BROKER.createTopic(kafka.topic, 1);
         try (var producer = kafka.producer(Map.of())) {
             for (Step step : steps("new", 1, 8)) {
-                var unused = producer.send(kafka.record(0, step, 0));
+                var _ = producer.send(kafka.record(0, step, 0));
             }
         }
 

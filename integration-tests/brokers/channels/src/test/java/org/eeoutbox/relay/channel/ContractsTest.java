@@ -38,6 +38,6 @@ class ContractsTest {
         }
         assertThat(names)
                 .isNotEmpty()
-                .allSatisfy(each -> assertThat(Class.forName(each)).isNotNull());
+                .allSatisfy(each -> assertThat(Class.forName(each).getName()).isEqualTo(each));
     }
 }

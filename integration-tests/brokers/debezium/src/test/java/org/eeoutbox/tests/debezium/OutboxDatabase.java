@@ -51,7 +51,7 @@ final class OutboxDatabase implements AutoCloseable {
 
     void startCleanup(String... channels) {
         ReadEvents node = openNode(Duration.ofDays(1), System::nanoTime, channels);
-        var unused = timer.scheduleWithFixedDelay(node::follow, 0, 50, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(node::follow, 0, 50, TimeUnit.MILLISECONDS);
     }
 
     /** Commits events of order 42 in one transaction, one per payload size, and returns their ids. */

@@ -77,7 +77,7 @@ class BacklogAdviceIT extends Releases {
             fireBacklog(release, backlog);
         } else {
             for (int i = 0; i < backlog; i++) {
-                var unused = release.node().receive(BrokerIncidents.record(i));
+                var _ = release.node().receive(BrokerIncidents.record(i));
             }
         }
 

@@ -103,7 +103,7 @@ final class BrokerIncidents {
         rig.settings.put("outbox.consumer.orders.on-failure", "retry");
         rig.settings.put("outbox.consumer.orders.timeout", "1d");
         start();
-        var unused = service.node().receive(record(0));
+        var _ = service.node().receive(record(0));
     }
 
     /** The consumer's service is quick only for eight calls at once. */
@@ -119,7 +119,7 @@ final class BrokerIncidents {
         };
         IntStream.range(0, BACKLOG).mapToObj(BrokerIncidents::record).forEach(topic::add);
         start();
-        var unused = readTheTopic();
+        var _ = readTheTopic();
     }
 
     void raiseConcurrency() throws SQLException {

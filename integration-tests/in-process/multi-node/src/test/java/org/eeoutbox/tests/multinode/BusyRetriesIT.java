@@ -125,7 +125,7 @@ class BusyRetriesIT extends Releases {
 
     private void receiveNext() {
         if (busy) {
-            var unused = receive(healthy.incrementAndGet()).thenRunAsync(this::receiveNext);
+            var _ = receive(healthy.incrementAndGet()).thenRunAsync(this::receiveNext);
         }
     }
 

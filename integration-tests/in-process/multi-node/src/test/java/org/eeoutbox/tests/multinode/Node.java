@@ -81,7 +81,7 @@ final class Node implements Host, AutoCloseable {
                     .subscribe("orders", (org.reactivestreams.Publisher<Message<?>>) this::subscribe, message -> null);
         }
         node.startConsumers();
-        var unused = heartbeat.scheduleWithFixedDelay(this::tick, 0, 20, TimeUnit.MILLISECONDS);
+        var _ = heartbeat.scheduleWithFixedDelay(this::tick, 0, 20, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -138,7 +138,7 @@ final class Node implements Host, AutoCloseable {
 
     /** From now on it writes its report, on a thread of its own as on a server. */
     void startReports() {
-        var unused = reports.scheduleWithFixedDelay(node::report, 0, 100, TimeUnit.MILLISECONDS);
+        var _ = reports.scheduleWithFixedDelay(node::report, 0, 100, TimeUnit.MILLISECONDS);
     }
 
     /** Lets a report's interval pass, and waits for the report. */

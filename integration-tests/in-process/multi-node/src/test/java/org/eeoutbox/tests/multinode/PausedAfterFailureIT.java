@@ -82,7 +82,7 @@ class PausedAfterFailureIT extends Deployed {
             throw new RetryAfterException("Not now.", Duration.ofHours(1));
         };
         Node node = deploy(Source.CONNECTOR, "retry");
-        var unused = node.receive(message());
+        var _ = node.receive(message());
         eventually(() -> isRetrying(node));
 
         pauseBilling(node);

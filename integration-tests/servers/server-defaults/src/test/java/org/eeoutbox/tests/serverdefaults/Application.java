@@ -25,6 +25,7 @@ final class Application {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PACKAGE = Application.class.getPackageName() + ".shop";
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String UNPROCESSED = " UNION ALL SELECT NULL FROM outbox_published WHERE channel = '%1$s'"
             + " HAVING count(*) > (SELECT count(*) FROM outbox_inbox WHERE consumer = '%1$s')"
             + " + (SELECT count(*) FROM outbox_quarantine WHERE channel LIKE '%1$s@%%')";
@@ -49,6 +50,7 @@ final class Application {
             </entity-mappings>
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String WEB = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
               <resource-ref>
