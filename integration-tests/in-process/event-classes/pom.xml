@@ -16,6 +16,8 @@
     <automatic.module.name>org.eeoutbox.it.classes</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
     <kotlin.version>2.5.0</kotlin.version>
+    <!-- The daemon would outlive the build by half an hour. -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <lombok.version>1.18.48</lombok.version>
   </properties>
 

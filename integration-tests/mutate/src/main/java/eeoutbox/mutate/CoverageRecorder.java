@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -73,7 +74,7 @@ public final class CoverageRecorder implements TestExecutionListener {
             return;
         }
         passed &= result.getStatus() != TestExecutionResult.Status.FAILED;
-        if (node.equals(test)) {
+        if (Objects.equals(node, test)) {
             long millis = now() - testStart;
             BitSet lines = jvm.takeHits();
             millisInTests += millis;
@@ -83,7 +84,7 @@ public final class CoverageRecorder implements TestExecutionListener {
             test = null;
         }
         ClassSource source = classOf(node);
-        if (source != null && node.equals(testClass)) {
+        if (source != null && Objects.equals(node, testClass)) {
             setupLines.or(jvm.takeHits());
             tests.forEach(each -> each.lines().or(setupLines));
             jvm.write(new CoveredClass(source.getClassName(), now() - classStart - millisInTests, List.copyOf(tests)));

@@ -42,7 +42,7 @@ final class MutationRun {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(trial)));
             CompletionService<Boolean> trials = new ExecutorCompletionService<>(executor);
             for (SourceMutant mutant : mutants) {
-                var unused = trials.submit(() -> tryOne(trial, mutant, mutants.size()));
+                var _ = trials.submit(() -> tryOne(trial, mutant, mutants.size()));
             }
             for (int i = 0; i < mutants.size(); i++) {
                 trials.take().get();

@@ -43,7 +43,8 @@ public final class ChildJvm implements AutoCloseable {
         return start(Jdks.current(), Map.of(), classPath, jvmArguments, mainAndArguments, log);
     }
 
-    static ChildJvm start(
+    /** The same on the JDK with this home, and with further environment variables. */
+    public static ChildJvm start(
             Path jdk,
             Map<String, String> environment,
             String classPath,

@@ -3,6 +3,7 @@ package org.eeoutbox.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,9 +43,13 @@ public final class GlassFishDomain {
         return payara.systemProperty("h2.bindAddress", LOOPBACK);
     }
 
-    /** Installs GlassFish 7 below a directory. */
+    /** Installs GlassFish 7 below a directory. It runs on JDK 17, since its OSGi runtime does not start on 25. */
     public static GlassFishDomain glassFish(Path directory) throws IOException {
         GlassFishDomain glassFish = new GlassFishDomain(Distribution.GLASSFISH.unpack(directory));
+        Files.writeString(
+                glassFish.home.resolve("glassfish/config/asenv.conf"),
+                "\nAS_JAVA='" + Jdks.oldest() + "'\n",
+                StandardOpenOption.APPEND);
         String pool = "//jdbc-connection-pool[@name='DerbyPool']";
         glassFish.xml.set(pool, "datasource-classname", "org.apache.derby.jdbc.EmbeddedDataSource");
         glassFish.xml.remove(pool + "/property[@name='serverName' or @name='PortNumber']");

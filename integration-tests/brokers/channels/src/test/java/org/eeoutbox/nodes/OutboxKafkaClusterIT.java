@@ -132,7 +132,7 @@ class OutboxKafkaClusterIT {
         try (var producer = kafka.producer(Map.of())) {
             for (int number = 1; number <= 20_000; number++) {
                 var _ = producer.send(kafka.record(0, new Step("a", number), 0));
-                unused = producer.send(kafka.record(1, new Step("b", number), 0));
+                var _ = producer.send(kafka.record(1, new Step("b", number), 0));
             }
         }
         kafka.publish(2, "c", 1, 1);

@@ -136,7 +136,7 @@ final class Script implements Downstream.Responder {
 
     private Incident incident(Subject subject, Kind kind, Misbehaviour planned) {
         long due = System.nanoTime() + planned.length().toNanos();
-        return incidents.computeIfAbsent(subject, unused -> new Incident(subject, kind, due, new CountDownLatch(1)));
+        return incidents.computeIfAbsent(subject, _ -> new Incident(subject, kind, due, new CountDownLatch(1)));
     }
 
     List<Incident> unresolved() {

@@ -168,17 +168,20 @@ final class Calls {
     }
 
     private static void hang(Hang hang, Dice dice) throws InterruptedException {
-        if (hang == Hang.INTERRUPTIBLE) {
-            Thread.sleep(dice.between(20, 500));
-        } else if (hang == Hang.SWALLOWS_INTERRUPT) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(dice.between(20, 500)));
-            Thread.interrupted();
-        } else if (hang == Hang.IGNORES_INTERRUPT) {
-            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS);
-            while (end - System.nanoTime() > 0) {
-                LockSupport.parkNanos(end - System.nanoTime());
+        switch (hang) {
+            case INTERRUPTIBLE -> Thread.sleep(dice.between(20, 500));
+            case SWALLOWS_INTERRUPT -> {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(dice.between(20, 500)));
                 Thread.interrupted();
             }
+            case IGNORES_INTERRUPT -> {
+                long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS);
+                while (end - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(end - System.nanoTime());
+                    Thread.interrupted();
+                }
+            }
+            case NONE -> {}
         }
     }
 }

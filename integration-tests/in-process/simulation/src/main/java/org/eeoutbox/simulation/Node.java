@@ -90,7 +90,7 @@ final class Node {
                             task.run();
                         },
                         "seed-" + world.seed() + "-" + name) {
-                    /** An interrupt is how a timeout shows. */
+                    // An interrupt is how a timeout shows.
                     @Override
                     public void interrupt() {
                         if (!equals(Thread.currentThread())) {

@@ -123,7 +123,7 @@ record SmallRelease(
         while (!open.isEmpty()) {
             SmallRelease best = Collections.max(
                     all,
-                    Comparator.comparing(
+                    Comparator.comparingLong(
                             each -> each.pairs().stream().filter(open::contains).count()));
             best.pairs().forEach(open::remove);
             chosen.add(best);

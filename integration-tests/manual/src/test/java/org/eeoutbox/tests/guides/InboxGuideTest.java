@@ -81,6 +81,7 @@ class InboxGuideTest {
     }
 
     /** Its total is its sequence. */
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static Node.KafkaRecord event(String order, int sequence) {
         String headers = "ce_specversion 1.0 ce_id %s ce_source /shop ce_type order.placed ce_schemaversion 1"
                 + " ce_aggregatetype order ce_subject %s ce_sequence %d ce_previoussequence %d";

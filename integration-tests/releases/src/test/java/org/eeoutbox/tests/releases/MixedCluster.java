@@ -79,6 +79,7 @@ final class MixedCluster {
             </persistence>
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String CONFIG = """
             node=%1$s
             outbox.schema=%2$s

@@ -34,6 +34,7 @@ class DefaultRouterIT {
             </persistence>
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String CONFIG = """
             outbox.schema=create
             mp.messaging.connector.outbox-kafka.bootstrap.servers=%s

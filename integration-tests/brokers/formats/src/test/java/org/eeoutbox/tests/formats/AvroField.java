@@ -158,25 +158,20 @@ record AvroField(String name, Leaf leaf, Shape shape) {
 
     /** What a consumer understands by a generated class's value. It sees no schema. */
     static Object delivered(Object value) {
-        if (value == null) {
-            return "null";
-        } else if (value instanceof Float || value instanceof Double) {
-            return new BigDecimal(((Number) value).doubleValue()).stripTrailingZeros();
-        } else if (value instanceof Number) {
-            return new BigDecimal(value.toString()).stripTrailingZeros();
-        } else if (value instanceof CharSequence) {
-            return ByteBuffer.wrap(value.toString().getBytes(UTF_8));
-        } else if (value instanceof GenericEnumSymbol) {
-            return "symbol " + value;
-        } else if (value instanceof Collection<?> items) {
-            return items.stream().map(AvroField::delivered).toList();
-        } else if (value instanceof Map<?, ?> entries) {
-            Map<String, Object> meanings = new HashMap<>();
-            entries.forEach((key, entry) -> meanings.put(key.toString(), delivered(entry)));
-            return meanings;
-        } else if (value instanceof IndexedRecord record) {
-            return List.of(record.getSchema().getName(), delivered(record.get(0)));
-        }
-        return value;
+        return switch (value) {
+            case null -> "null";
+            case Float _, Double _ -> new BigDecimal(((Number) value).doubleValue()).stripTrailingZeros();
+            case Number _ -> new BigDecimal(value.toString()).stripTrailingZeros();
+            case CharSequence _ -> ByteBuffer.wrap(value.toString().getBytes(UTF_8));
+            case GenericEnumSymbol<?> _ -> "symbol " + value;
+            case Collection<?> items -> items.stream().map(AvroField::delivered).toList();
+            case Map<?, ?> entries -> {
+                Map<String, Object> meanings = new HashMap<>();
+                entries.forEach((key, entry) -> meanings.put(key.toString(), delivered(entry)));
+                yield meanings;
+            }
+            case IndexedRecord record -> List.of(record.getSchema().getName(), delivered(record.get(0)));
+            default -> value;
+        };
     }
 }

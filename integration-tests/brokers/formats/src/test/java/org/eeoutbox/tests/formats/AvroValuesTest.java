@@ -201,6 +201,7 @@ class AvroValuesTest {
     }
 
     /** Another version of a record, with one field. Its type and its value are JSON with single quotes. */
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static GenericRecord record(String name, String field, String type, String value) throws IOException {
         String json = "{'type': 'record', 'name': 'shop.avro.%s', 'fields': [{'name': '%s', 'type': %s}]}";
         Schema schema =

@@ -254,6 +254,7 @@ public class ParkingTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // Each event arrives twice.
     void aRedeliveryDoesNotPutAnOldEventBehindAParkedOne() {
         mailIsDown = true;
         List<Envelope> events = List.of(event("a", 1, "paid", "old"), event("a", 2, "paid", "new"));

@@ -108,6 +108,7 @@ class LibrariesTest {
         Checks checks;
 
         @Test
+        @SuppressWarnings("JUnitMethodInvoked") // The same test, on another provider.
         void entitiesAreValidatedAndTheValidatorIsInjected() {
             anInvalidEntityFailsTheTest();
             assertThat(checks.injected.validateValue(Review.class, "item", "jam"))

@@ -40,6 +40,7 @@ class MappedSchemasTest {
     @OutboxTest(config = GENERATED)
     class WithTheUnitsOwnGeneration {
         @Test
+        @SuppressWarnings("JUnitMethodInvoked") // The same test, on another provider.
         void theSchemaIsCreated(TestOutbox outbox) {
             entitiesAreStoredInANewAndAnExistingSchema(outbox);
         }
@@ -49,6 +50,7 @@ class MappedSchemasTest {
     @OutboxTest(config = {GENERATED, "jakarta.persistence.provider=org.hibernate.jpa.HibernatePersistenceProvider"})
     class WithHibernatesGeneration {
         @Test
+        @SuppressWarnings("JUnitMethodInvoked") // The same test, on another provider.
         void theSchemaIsCreated(TestOutbox outbox) {
             entitiesAreStoredInANewAndAnExistingSchema(outbox);
         }

@@ -172,7 +172,7 @@ abstract class Deployed {
         commit(events);
         awaitDrained();
         return find(EventState.PUBLISHED, "orders").stream()
-                .sorted(Comparator.comparing(event -> event.sequence().orElseThrow()))
+                .sorted(Comparator.comparingLong(event -> event.sequence().orElseThrow()))
                 .map(EventInfo::id)
                 .toList();
     }

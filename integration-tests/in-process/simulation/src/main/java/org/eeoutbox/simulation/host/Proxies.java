@@ -16,6 +16,7 @@ public final class Proxies {
 
     private Proxies() {}
 
+    @SuppressWarnings("ReferenceEquality") // The proxy's own equals.
     public static <T> T of(Class<T> type, Calls calls) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "equals" -> proxy == arguments[0];

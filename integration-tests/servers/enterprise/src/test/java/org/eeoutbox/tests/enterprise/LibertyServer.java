@@ -7,6 +7,7 @@ import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.Postgres;
 
 final class LibertyServer {
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String SERVER = """
             <server>
               <featureManager>

@@ -10,6 +10,7 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.WildFly;
 
 final class WildFlyServer {
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String SETUP = """
     /subsystem=messaging-activemq/server=default/jms-queue=orders:add(entries=[java:/jms/orders])
     /subsystem=elytron/properties-realm=ApplicationRealm:write-attribute(name=users-properties, value={path="%s", plain-text=true, digest-realm-name=ApplicationRealm})

@@ -25,6 +25,8 @@ class ExistingWildFlyIT {
     private static final Markdown PAGE = Markdown.page("docs/guide/existing-application.md");
     private static final Markdown SERVERS = Markdown.page("docs/topics/servers.md");
     private static final Markdown MONITORING = SERVERS.section("Health and metrics on WildFly");
+
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String UNITS = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="legacy">

@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SuppressWarnings("NullAway.Init")
 class UnmappedUnitIT {
     private static final String REFUSAL = "No persistence unit of the application includes the outbox";
+
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="sales">

@@ -26,6 +26,7 @@ record Databases(Postgres server, Style style) {
     private static final String INVOICE = "CREATE TABLE %s.invoice (id text PRIMARY KEY, tenant text, orderid bigint,"
             + " total numeric, number serial, tx bigint DEFAULT txid_current())";
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String ROW_SECURITY = """
             DROP ROLE IF EXISTS %1$s;
             CREATE ROLE %1$s LOGIN PASSWORD '%1$s';

@@ -32,6 +32,7 @@ record Setup(Style style, Set<Option> options) {
         TIMERS
     }
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
               <persistence-unit name="shop">
@@ -59,6 +60,7 @@ record Setup(Style style, Set<Option> options) {
             outbox.consumer.imports.slow-after=1min
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String ROW_SECURITY = """
             tests.data-source=%s
             outbox.consumer.batched.batch-size=20
@@ -67,6 +69,7 @@ record Setup(Style style, Set<Option> options) {
             outbox.consumer.transactional.attempts.max=1
             """;
 
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String KAFKA = """
             mp.messaging.outgoing.%1$s.connector=outbox-kafka
             mp.messaging.outgoing.%1$s.bootstrap.servers=%2$s

@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class TenantFailures {
     private static final String SETTINGS = "META-INF/microprofile-config.properties";
     private static final String ATTEMPTS = "SELECT attempts FROM outbox_waiting WHERE error IS NOT NULL";
+
+    @SuppressWarnings("InlineFormatString") // A long template.
     private static final String DATA_SOURCE = """
             <datasource jndi-name="java:/jdbc/%1$s" pool-name="own-%1$s">
               <connection-url>%2$s</connection-url>

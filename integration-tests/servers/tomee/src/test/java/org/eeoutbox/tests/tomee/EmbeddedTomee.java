@@ -14,16 +14,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.eeoutbox.lab.Checkout;
 import org.eeoutbox.lab.ChildJvm;
 import org.eeoutbox.lab.DatabaseServer;
 import org.eeoutbox.lab.Http;
+import org.eeoutbox.lab.Jdks;
 import org.eeoutbox.lab.Markdown;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.Ports;
 import org.eeoutbox.lab.War;
 
-/** TomEE in a JVM of its own, with the quickstart as docs/topics/servers.md sets it up. */
+/** TomEE in a JVM of its own on JDK 17, with the quickstart as docs/topics/servers.md sets it up. */
 record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -66,6 +68,8 @@ record EmbeddedTomee(ChildJvm process, int port, Path log) implements AutoClosea
         List<String> options = new ArrayList<>(ChildJvm.QUICK_START);
         options.add("-Djava.io.tmpdir=" + war.path().getParent());
         ChildJvm process = ChildJvm.start(
+                Jdks.oldest(),
+                Map.of(),
                 classPath("server") + File.pathSeparator + database.product().driverJar(),
                 options,
                 List.of(
