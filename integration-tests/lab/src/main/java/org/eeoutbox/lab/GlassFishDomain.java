@@ -48,7 +48,7 @@ public final class GlassFishDomain {
         GlassFishDomain glassFish = new GlassFishDomain(Distribution.GLASSFISH.unpack(directory));
         Files.writeString(
                 glassFish.home.resolve("glassfish/config/asenv.conf"),
-                "\nAS_JAVA='" + Jdks.oldest() + "'\n",
+                "\nAS_JAVA=\"" + Jdks.oldest() + "\"\n",
                 StandardOpenOption.APPEND);
         String pool = "//jdbc-connection-pool[@name='DerbyPool']";
         glassFish.xml.set(pool, "datasource-classname", "org.apache.derby.jdbc.EmbeddedDataSource");
