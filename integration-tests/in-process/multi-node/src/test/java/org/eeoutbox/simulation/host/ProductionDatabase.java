@@ -5,6 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
+import org.eeoutbox.jpa.dialect.DatabaseErrors;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
@@ -78,13 +79,13 @@ public final class ProductionDatabase implements AutoCloseable {
     }
 
     /** A test's update of a whole table locks its rows in another order than a running relay does. */
-    private void executeDespiteDeadlocks(Connection connection, String statement) throws SQLException {
+    private static void executeDespiteDeadlocks(Connection connection, String statement) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
                 Sql.verbatim(connection).execute(statement);
                 return;
             } catch (SQLException e) {
-                if (attempt == MAX_ATTEMPTS || !(mySql ? "40001" : "40P01").equals(e.getSQLState())) {
+                if (attempt == MAX_ATTEMPTS || !DatabaseErrors.advisesRetry(e)) {
                     throw e;
                 }
             }
