@@ -73,7 +73,7 @@ class WatchdogTest {
                     }
                     steps.add(name + " went on");
                 }
-                default -> {}
+                case null, default -> {}
             }
             return DeliveryJob.Next.finish(() -> steps.add(name + " finished"));
         }
