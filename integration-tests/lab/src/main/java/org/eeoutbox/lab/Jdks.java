@@ -44,6 +44,7 @@ public final class Jdks {
                 }
             }
         }
+        homes.add(MySql.cache().resolve("ee-outbox/jdk-" + OLDEST + "/lib/jvm")); // Where .ci/run installs it.
         return homes.stream().distinct().toList();
     }
 
