@@ -97,6 +97,8 @@
             </goals>
             <configuration>
               <classifier>plain</classifier>
+              <!-- The plugin deletes excluded jars from its directory, and tests read them from the default one. -->
+              <webappDirectory>${project.build.directory}/shop-plain</webappDirectory>
               <packagingExcludes>WEB-INF/lib/**,WEB-INF/classes/shop/Orders.class,WEB-INF/classes/shop/Billing.class,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
             </configuration>
           </execution>
